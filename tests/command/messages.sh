@@ -35,6 +35,21 @@ END
 expect 0 rewritten "$wsfcsim" run shared.scn --rewrite
 expect 0 'the file is in use by another process or VM.*ERROR_SHARING_VIOLATION' cat shared.scn
 
+# --- a scenario's pipeline has all properties that the console shows ---
+while read -r property line; do
+  printf '%s\n' 'host A memory=8GiB pool-drive-size=1TiB' 'network N bandwidth=1Gbit' 'New-Cluster -Name X -Node A' \
+    "$line | Format-List *" >all.scn
+  expect 1 "[+] $property +:" "$wsfcsim" run all.scn
+done <<'END'
+BusType Get-Disk
+Type Get-Partition
+UniqueId Get-Volume
+BusType Get-PhysicalDisk
+ifOperStatus Get-NetAdapter
+Location Get-ClusterFaultDomain
+FeatureResult Install-WindowsFeature Hyper-V
+END
+
 # --- JSON that does not fit into memory ---
 # shellcheck disable=SC3045 # every sh has ulimit -v, but macOS and the sanitizers cannot use it
 limited() { (ulimit -v 100000 && "$wsfcsim" "$@"); }

@@ -122,11 +122,9 @@ void cmdlet_install_windows_feature(struct cmdlet *cmdlet) {
       return;
     }
   struct string_list none = {0};
-  struct member changed = member_list("FeatureResult", &none);
-  if (cmdlet->scenario->pipeline.collects)
-    changed.name = NULL; /* Format-List * of a scenario stays as it is */
   scenario_add_row(cmdlet->scenario, &table,
                    MEMBERS(member_bool("Success", true), member_text("RestartNeeded", "No"),
-                           member_text("ExitCode", "NoChangeNeeded"), changed));
+                           member_text("ExitCode", "NoChangeNeeded"),
+                           member_list("FeatureResult", &none)));
   scenario_print_table(cmdlet->scenario, &table);
 }

@@ -39,14 +39,12 @@ static void add_row(struct scenario *scenario, struct table *table, struct place
       string_list_add(&children, cluster_name(cluster, OBJECT_NODE, i));
   const char *parent_name =
       parent == CLUSTER_NONE ? "" : cluster_name(cluster, OBJECT_FAULT_DOMAIN, parent);
-  /* Nothing can set a location. A scenario's Format-List * keeps what earlier releases printed. */
-  struct member location =
-      scenario->pipeline.collects ? (struct member){.name = NULL} : member_text("Location", "");
   scenario_add_row(scenario, table,
                    MEMBERS(member_text("Name", cluster_name(cluster, kind, place.index)),
                            member_text("Type", fault_domain_type_name(type)),
                            member_text("ParentName", parent_name),
-                           member_list("ChildrenNames", &children), location));
+                           member_list("ChildrenNames", &children),
+                           member_text("Location", ""))); /* nothing can set it */
   string_list_free(&children);
 }
 

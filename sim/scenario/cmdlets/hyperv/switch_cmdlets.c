@@ -111,10 +111,7 @@ void cmdlet_get_net_adapter(struct cmdlet *cmdlet) {
                 member_text("LinkSpeed", speed), member_number("Speed", megabits * 1000000),
                 member_bool("Virtual", false),
                 member_text("SystemName", cluster_name(cluster, OBJECT_NODE, host)),
-                /* A scenario's Format-List * keeps the members that earlier releases printed. */
-                cmdlet->scenario->pipeline.collects
-                    ? (struct member){.name = NULL}
-                    : member_text("ifOperStatus", up ? "Up" : "Down")));
+                member_text("ifOperStatus", up ? "Up" : "Down")));
   }
   scenario_print_table(cmdlet->scenario, &table);
 }

@@ -226,14 +226,9 @@ static void visit_selected(struct disk_listing *listing) {
   }
 }
 
-/* A scenario's Format-List * keeps the first `released` members, which earlier releases printed. */
-static void add_if_selected(struct disk_listing *listing, struct member *members, size_t released) {
-  struct scenario *scenario = listing->filter.cmdlet->scenario;
-  if (!member_filter_passes(&listing->filter, members))
-    return;
-  if (scenario->pipeline.collects)
-    members[released].name = NULL;
-  scenario_add_row(scenario, listing->table, members);
+static void add_if_selected(struct disk_listing *listing, const struct member *members) {
+  if (member_filter_passes(&listing->filter, members))
+    scenario_add_row(listing->filter.cmdlet->scenario, listing->table, members);
 }
 
 static struct member member_bytes(const char *name, uint64_t bytes, char text[MEMBER_SIZE_TEXT]) {
@@ -243,7 +238,6 @@ static struct member member_bytes(const char *name, uint64_t bytes, char text[ME
 /* --- Get-Disk and Get-PhysicalDisk --- */
 
 static void add_disk_row(struct disk_listing *listing, const struct volume *volume) {
-  enum { RELEASED_MEMBERS = 11 };
   const struct disk *disk = &volume->disk;
   char size[MEMBER_SIZE_TEXT], id[HOST_ID_SIZE], path[HOST_ID_SIZE];
   bool online = is_online_here(listing, volume);
@@ -272,7 +266,7 @@ static void add_disk_row(struct disk_listing *listing, const struct volume *volu
                              member_number("LogicalSectorSize", 512),
                              member_text("BusType", "SAS"),
                              {.name = NULL}};
-  add_if_selected(listing, members, RELEASED_MEMBERS);
+  add_if_selected(listing, members);
 }
 
 void cmdlet_get_disk(struct cmdlet *cmdlet) {
@@ -293,7 +287,6 @@ void cmdlet_get_disk(struct cmdlet *cmdlet) {
 }
 
 static void add_physical_row(struct disk_listing *listing, const struct volume *volume) {
-  struct cmdlet *cmdlet = listing->filter.cmdlet;
   char size[MEMBER_SIZE_TEXT], id[HOST_ID_SIZE], path[HOST_ID_SIZE], number[16];
   (void)snprintf(number, sizeof number, "%u", (unsigned)volume->disk.number);
   const struct member *members =
@@ -303,8 +296,7 @@ static void add_physical_row(struct disk_listing *listing, const struct volume *
               member_text("BusType", "SAS"), member_text("UniqueId", unique_id(&volume->disk, id)),
               member_text("ObjectId", device_path(volume, path)), member_text("SerialNumber", NULL),
               member_text("MediaType", NULL), member_text("Usage", NULL));
-  if (member_filter_passes(&listing->filter, members))
-    scenario_add_row(cmdlet->scenario, listing->table, members);
+  add_if_selected(listing, members);
 }
 
 void host_disks_add_physical(struct cmdlet *cmdlet, uint32_t host, struct table *table) {
@@ -324,7 +316,6 @@ static const char *partition_type(const struct volume *volume) {
 }
 
 static void add_partition_row(struct disk_listing *listing, const struct volume *volume) {
-  enum { RELEASED_MEMBERS = 9 };
   struct string_list paths = access_paths(listing, volume);
   char id[HOST_ID_SIZE], device[HOST_ID_SIZE], letter[2];
   struct member members[] = {member_text("ObjectId", partition_name(volume, id)),
@@ -338,7 +329,7 @@ static void add_partition_row(struct disk_listing *listing, const struct volume 
                              member_number("Size", partition_of(volume)->size),
                              member_text("Type", partition_type(volume)),
                              {.name = NULL}};
-  add_if_selected(listing, members, RELEASED_MEMBERS);
+  add_if_selected(listing, members);
   string_list_free(&paths);
 }
 
@@ -381,7 +372,7 @@ static void measure_root(struct disk_listing *listing, const struct volume *volu
 }
 
 static void add_volume_row(struct disk_listing *listing, const struct volume *volume) {
-  enum { RELEASED_MEMBERS = 9, WINDOWS_MEMBERS = 12 };
+  enum { WINDOWS_MEMBERS = 12 };
   if (listing->longest_root > 0 && root_length(listing, volume) != listing->longest_root)
     return;
   const struct disk_partition *partition = partition_of(volume);
@@ -417,7 +408,7 @@ static void add_volume_row(struct disk_listing *listing, const struct volume *vo
       {.name = NULL}};
   if (cmdlet_argument(listing->filter.cmdlet, "ForCim") == NULL)
     members[WINDOWS_MEMBERS].name = NULL;
-  add_if_selected(listing, members, RELEASED_MEMBERS);
+  add_if_selected(listing, members);
   string_list_free(&paths);
 }
 

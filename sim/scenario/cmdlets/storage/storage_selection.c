@@ -193,8 +193,7 @@ bool storage_output(struct cmdlet *cmdlet, struct table *table,
     return cmdlet_hand_on(scenario, PIPELINE_STORAGE,
                           storage_object_id(world_cluster(scenario->world), object, id));
   storage_describe(scenario->world, object, &description);
-  /* Format-List * of a scenario stays as it is. */
-  if (object->kind == STORAGE_DRIVE && !scenario->pipeline.collects)
+  if (object->kind == STORAGE_DRIVE)
     description.members[description.count++] = member_text("BusType", "SAS");
   /* A list of several kinds of fault domains has the kind as its first column. */
   bool is_mixed = strcmp(table->columns[0].label, "Type") == 0;
