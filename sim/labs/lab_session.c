@@ -10,7 +10,6 @@ struct lab_session {
   struct lab_attempt *attempt;
   struct lab_history *histories[SESSION_POINTS];
   size_t first_line; /* of the trainee, in the transcript */
-  bool permits_all;
   char objection[LAB_ERROR_SIZE];
 };
 
@@ -18,9 +17,7 @@ struct lab_session {
 
 static const char *objection(void *context, const char *line) {
   struct lab_session *lab = context;
-  bool permitted =
-      lab->permits_all || lab_permits(lab_attempt_lab(lab->attempt), line, lab->objection);
-  return permitted ? NULL : lab->objection;
+  return lab_permits(lab_attempt_lab(lab->attempt), line, lab->objection) ? NULL : lab->objection;
 }
 
 static void on_line(void *context, const char *line) {
@@ -73,8 +70,8 @@ static bool set_up(struct session *session, const struct lab *lab, struct text *
   return true;
 }
 
-static struct lab_session *start(struct session *session, struct lab *lab, bool permits_all,
-                                 struct text *skipped, char error[LAB_ERROR_SIZE]) {
+static struct lab_session *start(struct session *session, struct lab *lab, struct text *skipped,
+                                 char error[LAB_ERROR_SIZE]) {
   struct lab_session *started = calloc(1, sizeof *started);
   snprintf(error, LAB_ERROR_SIZE, "out of memory");
   if (started == NULL) {
@@ -84,11 +81,7 @@ static struct lab_session *start(struct session *session, struct lab *lab, bool 
   size_t lines_before = session_transcript(session)->count;
   started->session = session;
   started->attempt = lab_attempt_new(lab);
-  started->permits_all = permits_all;
-  bool ok = started->attempt != NULL && set_up(session, lab, skipped, error);
-  if (ok && permits_all && session_world(session) == NULL) /* the trainee will define the hosts */
-    (void)session_run(session, "advance 0s", true);
-  if (ok && observe(started, error))
+  if (started->attempt != NULL && set_up(session, lab, skipped, error) && observe(started, error))
     return started;
   lab_session_end(started);
   if (session_transcript(session)->count > lines_before)
@@ -98,17 +91,12 @@ static struct lab_session *start(struct session *session, struct lab *lab, bool 
 
 struct lab_session *lab_session_start(struct session *session, struct lab *lab,
                                       char error[LAB_ERROR_SIZE]) {
-  return start(session, lab, false, NULL, error);
+  return start(session, lab, NULL, error);
 }
 
 struct lab_session *lab_session_start_for_replay(struct session *session, struct lab *lab,
                                                  struct text *skipped, char error[LAB_ERROR_SIZE]) {
-  return start(session, lab, false, skipped, error);
-}
-
-struct lab_session *lab_session_start_unrestricted(struct session *session, struct lab *lab,
-                                                   char error[LAB_ERROR_SIZE]) {
-  return start(session, lab, true, NULL, error);
+  return start(session, lab, skipped, error);
 }
 
 void lab_session_end(struct lab_session *lab) {
@@ -129,16 +117,6 @@ bool lab_session_submit(struct lab_session *lab, const char *trainee, struct tex
                         char error[LAB_ERROR_SIZE]) {
   const struct transcript *transcript = session_transcript(lab->session);
   size_t count = transcript->count - lab->first_line;
-  for (size_t i = lab->first_line; i < transcript->count; i++) {
-    const char *line = transcript->lines[i].command;
-    if (!lab_permits(lab_attempt_lab(lab->attempt), line, error)) {
-      snprintf(
-          error, LAB_ERROR_SIZE,
-          "a submission cannot contain '%.200s', which this lab does not permit; undo it first",
-          line);
-      return false;
-    }
-  }
   struct submitted_command *commands = calloc(count + 1, sizeof *commands);
   if (commands == NULL) {
     snprintf(error, LAB_ERROR_SIZE, "out of memory");

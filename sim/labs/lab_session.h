@@ -18,11 +18,6 @@ struct lab_session *lab_session_start(struct session *session, struct lab *lab,
 struct lab_session *lab_session_start_for_replay(struct session *session, struct lab *lab,
                                                  struct text *skipped, char error[LAB_ERROR_SIZE]);
 
-/* The same as the first, but the session refuses nothing. Work with a command that the lab does not
- * permit cannot be submitted. */
-struct lab_session *lab_session_start_unrestricted(struct session *session, struct lab *lab,
-                                                   char error[LAB_ERROR_SIZE]);
-
 /* Frees the attempt. The session keeps its cluster, and must still be open. NULL is allowed. */
 void lab_session_end(struct lab_session *lab);
 

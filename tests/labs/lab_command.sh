@@ -102,16 +102,9 @@ expect 2 'pause-B.txt does not replay: line 10: ' typed continue lab start own/p
 expect 0 '' cmp broken.txt $started
 sed 's/^digest: ..../digest: 0000/' left.txt >$started
 expect 2 'no unfinished work' typed continue lab start own/pause-B.scn
-# The plain shell permits everything, as it did in the releases.
-printf 'task "Build it."\nhost A memory=8GiB\nNew-Cluster -Name X -Node A\ncheck node A State Up as "A is up"\n' >empty.scn
-expect 0 'lab solved' typed 'lab empty.scn
-host A memory=8GiB
-timing setup=1s
-New-Cluster -Name X -Node A
-grade' shell
-expect 2 "cannot contain 'host C" typed 'lab own/pause-A.scn
-host C memory=8GiB
-submit refused.txt' shell
+# The plain shell refuses what a submission could not contain.
+expect 2 "does not permit this 'host' command" typed 'lab own/pause-A.scn
+host C memory=8GiB' shell
 expect 0 '1 of 1 goal reached' typed 'hint
 solution
 Get-ClusterLog -Destination .
