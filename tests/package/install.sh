@@ -10,8 +10,7 @@ cmake --install "$build" --prefix "$prefix" >"$work/log"
 for file in bin/wsfcsim share/man/man1/wsfcsim.1.gz share/doc/wsfcsim/copyright share/wsfcsim/allow_sandbox.sh \
   share/wsfcsim/powershell/Wsfcsim/Wsfcsim.psd1 share/wsfcsim/powershell/data/status.def \
   share/wsfcsim/powershell/Wsfcsim/en-US/Wsfcsim.PowerShell.dll-Help.xml share/wsfcsim/powershell/Wsfcsim/help.txt \
-  share/wsfcsim/scenarios/start-here/live-migration.scn include/wsfcsim/model/step.h \
-  share/doc/wsfcsim/fidelity.md share/doc/wsfcsim/database.md include/wsfcsim/sim/clusapi/clusapi.h; do
+  share/wsfcsim/scenarios/start-here/live-migration.scn include/wsfcsim/model/step.h; do
   [ -e "$prefix/$file" ] || { echo "$file is missing"; exit 1; }
 done
 # The README's relative links need these beside it, as in a checkout.
@@ -19,6 +18,7 @@ for name in README.md CHANGELOG.md LICENSE docs scenarios studies; do
   diff -r "$root/$name" "$prefix/share/doc/wsfcsim/$name"
 done
 sh "$root/tests/package/installed_links.sh" "$prefix"
+sh "$root/tests/package/installed_headers.sh" "$prefix" "$root"
 "$prefix/bin/wsfcsim" run "$prefix/share/wsfcsim/scenarios/start-here/live-migration.scn"
 "$prefix/bin/wsfcsim-ssh" -V
 "$prefix/bin/wsfcsim-pwsh" -Version 2>&1 | grep -qE 'WSFCSIM_SERVER is not set|needs Linux' || { echo 'wsfcsim-pwsh does not run'; exit 1; }
@@ -38,6 +38,11 @@ config() { PKG_CONFIG_PATH=${pc%/*}:${PKG_CONFIG_PATH-} pkg-config "$@" wsfcsim;
 # shellcheck disable=SC2046,SC2086 # lists of words
 cc $flags $(config --cflags) "$root/tests/package/cluster_user.c" -o "$work/by_pkg_config" $(config --libs)
 "$work/by_pkg_config"
+# The link gives the record its tables, but no header of the source tree.
+ln -s "$root/tests" "$work/tests"
+# shellcheck disable=SC2046,SC2086
+cc $flags -I"$work" $(config --cflags clusapi-win32) "$root/tests/package/documented_headers.c" \
+  -o "$work/documented_headers" $(config --libs clusapi-win32)
 # A program that knows ClusAPI alone, found in the two usual ways.
 pc=$(find "$prefix" -name clusapi.pc)
 libraries=$(find "$prefix" -name 'libclusapi.so.0')
