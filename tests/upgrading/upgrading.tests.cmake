@@ -17,6 +17,8 @@ only_for(program record_labs)
 
 add_executable(abbreviations upgrading/abbreviations.c)
 target_link_libraries(abbreviations PRIVATE wsfcsim-scenario)
+add_test(NAME abbreviations COMMAND abbreviations check ${PROJECT_SOURCE_DIR}/tests/vectors/release-0.11.0/abbreviations.txt)
+set_tests_properties(abbreviations PROPERTIES LABELS "quick")
 only_for(unit abbreviations)
 
 # The releases whose folders in tests/vectors have all kinds of data.  stored_work has those of 0.2.0.
@@ -27,9 +29,6 @@ while(later_releases)
   add_test(NAME browser_work_${suffix}
     COMMAND browser_work ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/released_labs ${release} ${later_releases})
   set_tests_properties(browser_work_${suffix} PROPERTIES LABELS "program" TIMEOUT 300)
-  add_test(NAME abbreviations_${suffix}
-    COMMAND abbreviations check ${PROJECT_SOURCE_DIR}/tests/vectors/release-${release}/abbreviations.txt)
-  set_tests_properties(abbreviations_${suffix} PROPERTIES LABELS "quick")
   if(JANSSON_FOUND)
     add_test(NAME release_${suffix} COMMAND sh ${upgrading}/released_data.sh
       ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/release_${suffix} ${release})
