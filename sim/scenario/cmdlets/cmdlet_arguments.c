@@ -39,7 +39,7 @@ static bool make_literal(const struct cmdlet *cmdlet, const struct catalog_param
     return exists(scenario, OBJECT_GROUP, value) || exists(scenario, OBJECT_RESOURCE, value);
   if (!catalog_takes_patterns(cmdlet->listed, row))
     return false;
-  /* Earlier releases had no escapes, so their scenarios write a name with backticks as it is. */
+  /* The scenarios that `import` of 0.2.0 wrote have a name with backticks as it is. */
   char name[WORDS_TEXT_MAX];
   memcpy(name, value, strlen(value) + 1);
   name_pattern_unescape(name);
