@@ -21,7 +21,8 @@ add_test(NAME abbreviations COMMAND abbreviations check ${PROJECT_SOURCE_DIR}/te
 set_tests_properties(abbreviations PROPERTIES LABELS "quick")
 only_for(unit abbreviations)
 
-# The releases whose folders in tests/vectors have all kinds of data.  stored_work has those of 0.2.0.
+# The releases whose folders in tests/vectors have all kinds of data.
+set(tests_of_last_release labs_release_0_2_0 files_release_0_2_0)
 set(later_releases 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0 0.9.0 0.10.0 0.11.0)
 while(later_releases)
   list(POP_FRONT later_releases release)
@@ -29,29 +30,15 @@ while(later_releases)
   add_test(NAME browser_work_${suffix}
     COMMAND browser_work ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/released_labs ${release} ${later_releases})
   set_tests_properties(browser_work_${suffix} PROPERTIES LABELS "program" TIMEOUT 300)
-  if(JANSSON_FOUND)
-    add_test(NAME release_${suffix} COMMAND sh ${upgrading}/released_data.sh
-      ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/release_${suffix} ${release})
-    set_tests_properties(release_${suffix} PROPERTIES LABELS "program" TIMEOUT 900)
-  endif()
+  add_test(NAME databases_${suffix} COMMAND sh ${upgrading}/released_databases.sh
+    ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/databases_${suffix} ${release})
+  set_tests_properties(databases_${suffix} PROPERTIES LABELS "program" TIMEOUT 900)
   list(APPEND tests_of_older_releases ${tests_of_last_release}) # they get the label "slow"
-  set(tests_of_last_release browser_work_${suffix} release_${suffix})
+  set(tests_of_last_release browser_work_${suffix} databases_${suffix} labs_release_${suffix}_0 files_release_${suffix}_0)
 endwhile()
 
-foreach(name conversion shown_databases)
+foreach(name conversion shown_databases written_scenarios)
   add_test(NAME ${name}
     COMMAND sh ${upgrading}/${name}.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
   set_tests_properties(${name} PROPERTIES LABELS "program" TIMEOUT 300)
 endforeach()
-
-if(NOT JANSSON_FOUND) # the other tests replay journals
-  return()
-endif()
-
-foreach(name defaults stored_work)
-  add_test(NAME ${name}
-    COMMAND sh ${upgrading}/${name}.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
-endforeach()
-add_test(NAME written_scenarios
-  COMMAND sh ${upgrading}/written_scenarios.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/written_scenarios)
-set_tests_properties(defaults stored_work written_scenarios PROPERTIES LABELS "program" TIMEOUT 300)

@@ -157,10 +157,7 @@ static bool start_attempt(struct shell *shell, struct lab *lab) {
   if (session_world(shell->session) != NULL)
     return shell_say(shell, false, "lab",
                      "lab: start a new session first; this one already has a cluster");
-  /* Released scripts may use any command after `lab FILE`. */
-  shell->lab = shell->in_course
-                   ? lab_session_start(shell->session, lab_share(lab), error)
-                   : lab_session_start_unrestricted(shell->session, lab_share(lab), error);
+  shell->lab = lab_session_start(shell->session, lab_share(lab), error);
   shell->lab_setup_count = session_transcript(shell->session)->count;
   return shell->lab != NULL || shell_say(shell, false, "lab", "%s", error);
 }
