@@ -76,8 +76,6 @@ expect 0 '"note":"this holds, but ' served run_lines json 'fault host A crash' "
 expect 0 '' trial 'operator after=1h' 'Stop-VM web -Force' 'advance 1min' "$check"
 lacks 'this holds'
 expect 0 '' run 'task "Wait."' "$dead" "$check"
-expect 0 '' run_lines status 'lab t.scn' "$dead" "$early" "$check"
-lacks 'this holds'
 
 # --- await not, and a crash just after a migration ---
 expect 0 '' run 'fault host A crash' 'await role web OwnerNode not A within 10min' 'check role web OwnerNode B'

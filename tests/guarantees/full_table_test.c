@@ -3,6 +3,7 @@
 #include "model/hardware/hardware_edit.h"
 #include "model/state/digest.h"
 #include "sim/requests/world_hardware.h"
+#include "sim/requests/world_state.h"
 #include "tests/guarantees/played_lines.h"
 
 static const char *const setup[] = {
@@ -121,5 +122,19 @@ Test(full_table, a_request_is_all_or_nothing) {
     for (uint32_t spare = 0; !try_with(request, spare, &usual); spare++)
       cr_assert_lt(spare, 200, "%s never fits", requests[request]);
     text_free(&usual);
+  }
+}
+
+/* A stored database can have such a table.  The rules lose values then, but they must go on. */
+Test(full_table, the_rules_go_on_without_their_reserve) {
+  for (size_t requested = 0; requested <= COUNT_OF(requests); requested++) {
+    struct played played = before_request(requested);
+    struct cluster *cluster = played.scenario->world->engine->cluster;
+    fill(&played, 0);
+    while (hardware_has_free_slots(cluster, 1, 0))
+      (void)hardware_add(cluster, hardware_of_host(0), HW_COUNTER, &(struct effects){0});
+    for (size_t i = 0; i < COUNT_OF(consequences); i++)
+      (void)played_is_accepted(&played, "%s", consequences[i]);
+    played_end(&played);
   }
 }
