@@ -50,6 +50,16 @@ static void expect_states(const struct small_world *world, uint64_t most) {
             world->line, (unsigned long)found);
 }
 
+/* A stored database can have a VM that has failed over, and whose state is still Unknown. */
+static void walk_from_an_unknown_vm(void) {
+  struct world_shape shape = {.nodes = 2, .vms = 1, .networks = 1};
+  struct cluster *c = explore_world(&shape, 0, NULL);
+  struct effects effects;
+  cr_assert(explore_apply(c, (struct event){.kind = EVENT_GUEST_TURN_OFF}, &effects, NULL));
+  cluster_vm(c, 0)->state = VM_UNKNOWN;
+  cr_expect_eq(explore(c, &shape, 4, STATES_MAX, &coverage).found.depth, 4);
+}
+
 static void every_row_was_taken(void) {
   static const struct {
     enum property property;
@@ -89,6 +99,7 @@ Test(small_world, open_worlds_hold_and_every_row_is_taken) {
   /* The other readings of the documentation, all at once. */
   struct world_shape others = {.nodes = 2, .vms = 1, .networks = 1};
   cr_expect(walk(others, 0xFF, 7).found.states > 1000);
+  walk_from_an_unknown_vm();
   every_row_was_taken();
 }
 
