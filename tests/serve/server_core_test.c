@@ -658,8 +658,8 @@ Test(server, a_submission_repeats_calls_overlapping_waits_and_snapshots) {
     const char *command, *details;
     enum lab_result result;
   } forged[] = {
-      {"shared 0 line vm W on B memory=1GiB", "line 8: this lab does not permit", LAB_NOT_SOLVED},
-      {"shared 0 line Get-Nonsense", "line 8: ", LAB_NOT_SOLVED},
+      {"shared 0 line vm W on B memory=1GiB", "': this lab does not permit", LAB_NOT_SOLVED},
+      {"shared 0 line Get-Nonsense", "'Get-Nonsense': ", LAB_NOT_SOLVED},
       {"shared 0 line check within 1h", "expected 'shared'", LAB_NOT_REPLAYED},
       {"shared 0 call PauseClusterNode 00", "malformed", LAB_NOT_REPLAYED},
       {"shared 77 end", "V is on B", LAB_NOT_SOLVED}, /* as from another version */
