@@ -19,9 +19,8 @@ struct world *world_around(struct engine *engine) {
 
 struct world *world_create(const struct world_settings *settings) {
   assert(settings != NULL);
-  struct cluster_settings cluster = {.limits = settings->limits,
-                                     .level = settings->level,
-                                     .seed = settings->seed};
+  struct cluster_settings cluster = {
+      .limits = settings->limits, .level = settings->level, .seed = settings->seed};
   return world_around(engine_create(&cluster));
 }
 

@@ -267,7 +267,11 @@ static const char *finish_view(struct store *store) {
     return "an updating run is invalid";
   for (uint32_t network = 0; network < cluster->limits.networks; network++)
     migration_bandwidth_set(store->engine, network);
-  return invariant_find_violation(cluster);
+  return NULL;
+}
+
+static const char *find_violation(struct store *store) {
+  return invariant_find_violation(store->engine->cluster);
 }
 
 static bool in_each_view(struct loader *loader, const char *(*work)(struct store *store)) {
@@ -326,6 +330,10 @@ static bool load_content(struct loader *loader) {
   if (!in_each_view(loader, finish_view))
     return false;
   rebuild_flows(loader->engine);
+  if (loader->store->open_transaction)
+    store_repair_waits(loader->engine);
+  if (!in_each_view(loader, find_violation))
+    return false;
   if (loader->store->open_transaction) /* it is being renewed: an earlier version wrote it */
     store_repair_timers(loader->engine);
   (void)query_number(loader, "SELECT coalesce(max(id) + 1, 0) FROM change_log", &events);

@@ -1,6 +1,7 @@
 #include "sim/store/store_repair.h"
 #include "model/groups/group.h"
 #include "model/groups/group_failover.h"
+#include "model/groups/group_set.h"
 #include "model/nodes/node.h"
 #include "model/resources/dependency.h"
 #include "sim/engine/resource_timers.h"
@@ -45,6 +46,24 @@ void store_repair_objects(struct cluster *cluster) {
     detach_deleted_resources(cluster, cluster_vm(cluster, i));
   for (uint32_t i = 0; i < cluster->count[OBJECT_RESOURCE]; i++)
     restart_ignored_providers(cluster, i);
+}
+
+/* Up to 0.3.0, core groups, pools and shared volumes waited for a global group set too. */
+static bool has_needless_wait(const struct cluster *cluster) {
+  for (uint32_t i = 0; i < cluster->count[OBJECT_GROUP]; i++)
+    if (cluster_group(cluster, i)->waits_for_set && !group_set_holds(cluster, i))
+      return true;
+  return false;
+}
+
+void store_repair_waits(struct engine *engine) {
+  for (uint32_t view = 0; view < engine->view_count; view++) {
+    view_blocks_enter(engine, view);
+    if (has_needless_wait(engine->cluster))
+      (void)engine_apply(engine, &(struct event){.kind = EVENT_SWEEP_WAITING_GROUPS},
+                         &(struct effects){.status = WIN32_SUCCESS});
+  }
+  view_blocks_enter(engine, 0);
 }
 
 /* Version 0.1.0 lost these timers when a node returned from isolation, and polled no IP addresses.

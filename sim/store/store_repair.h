@@ -8,6 +8,10 @@
  * invariants are checked. */
 void store_repair_objects(struct cluster *cluster);
 
+/* Starts the groups that wait without a reason.  For a loaded engine, before its invariants are
+ * checked. */
+void store_repair_waits(struct engine *engine);
+
 /* Arms the timers that resources wait for and do not have. For a completely loaded engine. */
 void store_repair_timers(struct engine *engine);
 

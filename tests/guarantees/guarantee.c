@@ -1,5 +1,4 @@
 #include "tests/guarantees/guarantee.h"
-#include "model/state/release_defaults.h"
 #include "tests/simulation/run.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -25,7 +24,7 @@ bool guarantee_is_in_sessions(enum guarantee guarantee) {
 
 bool guarantees_apply(const struct cluster *cluster) {
   for (unsigned i = 0; i < SWITCH_COUNT; i++)
-    if (cluster->switches[i] != release_default_switch(cluster, (enum model_switch)i))
+    if (cluster->switches[i] != 0)
       return false;
   return true;
 }

@@ -42,7 +42,7 @@ static bool try_to_start(const char *lines) {
   if (lab == NULL)
     return false;
   session = session_open(&(struct scenario_options){.database = NULL}, error, sizeof error);
-  started = lab_session_start_unrestricted(session, lab, error);
+  started = lab_session_start(session, lab, error);
   return started != NULL;
 }
 

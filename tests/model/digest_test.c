@@ -40,16 +40,6 @@ Test(digest, every_field_counts) {
   free(c);
 }
 
-Test(digest, the_choice_of_defaults_does_not_count) {
-  struct cluster_settings settings = {.limits = {2, 2, 2, 2, 2, 16, 2, 2}};
-  size_t size = model_size(&settings.limits);
-  void *memory = malloc(size);
-  uint64_t newest = digest_cluster(model_init(memory, size, &settings));
-  settings.defaults_given = true;
-  cr_assert_eq(digest_cluster(model_init(memory, size, &settings)), newest);
-  free(memory);
-}
-
 Test(digest, switches_count) {
   for (unsigned i = 0; i < SWITCH_COUNT; i++) {
     struct cluster *c = lab();

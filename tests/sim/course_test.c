@@ -335,9 +335,7 @@ static bool try_answer(const char *name, const char *const *line, size_t count, 
     wrong++;
   cr_assert(wrong > 0 || strcmp(line[0], "right") == 0, "%s, %s: expected right or wrong", name,
             by);
-  /* A plain shell refuses no fault and no share, so there the grade has to. */
-  struct trainee trainee =
-      start_with(wrong > 0 ? lab_session_start_unrestricted : lab_session_start, name);
+  struct trainee trainee = start(name);
   for (size_t i = wrong > 0 ? wrong : 1; i < count; i++)
     (wrong > 0 ? type_and_watch : type)(&trainee, line[i]);
   if (wrong > 0)

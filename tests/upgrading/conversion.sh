@@ -48,6 +48,10 @@ expect 0 '^VmState +: 0 ' say 'show vm V10'
 expect 0 '^Running$' say "Set-VMDvdDrive V10 -Path \$null" 'Get-VM | Where-Object State -eq Running | Stop-VM -TurnOff' \
   'Start-ClusterGroup V10' '(Get-VM V10).State'
 
+# Under the rules of 0.3, a shared volume waits for a global group set.
+unpack release-0.11.0/earlier-defaults/waiting-volume
+expect 0 '^Online$' say 'advance 10s' '(Get-ClusterSharedVolume).State'
+
 # --- switches ---
 for name in release-0.11.0/earlier-defaults/switches before-0.12.0/switches; do
   unpack $name
@@ -119,7 +123,7 @@ expect 0 "^$before\$" sh -c 'cksum <t.db'
 for file in "$vectors"/release-0.11.0/earlier-defaults/*.db.gz; do
   gzip -dc "$file" >"each-$(basename "$file" .gz)"
 done
-expect 0 '^4 databases, 0 failures' "$build/tests/continue_databases" each-*.db
+expect 0 '^5 databases, 0 failures' "$build/tests/continue_databases" each-*.db
 
 echo "$bad failed"
 [ "$bad" = 0 ]

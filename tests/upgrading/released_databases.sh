@@ -29,7 +29,7 @@ check_digests() {
 }
 
 # --- what only some releases have ---
-only_in_0_3_0() {
+check_0_3_0() {
   # These hold states that only the rules of 0.3.0 produce.
   unpack roles
   expect 0 '^STARTED +N3 +Online' say 'advance 1d' Get-ClusterGroup
@@ -49,7 +49,7 @@ only_in_0_3_0() {
   expect 0 '^N3 +Up' say 'fault partition N3 N1,N2 mended' 'advance 1d' Get-ClusterNode
 }
 
-since_0_4_0() {
+check_0_4_0() {
   check_digests
 
   unpack hung-vms
@@ -70,13 +70,8 @@ since_0_4_0() {
   expect 0 '^15$' say '(Get-PhysicalDisk -SerialNumber NODE*).Count'
 }
 
-only_in_0_4_0() {
-  since_0_4_0
-}
-
-# The stand-ins need PowerShell, so released_stand_ins.sh checks them.
-since_0_5_0() {
-  since_0_4_0
+check_0_5_0() {
+  check_0_4_0
 
   unpack pending-restarts
   restarts="(Get-WURebootStatus N1,N2,N3 -Silent) -join ','"
@@ -99,12 +94,8 @@ since_0_5_0() {
   expect 0 '^2$' say 'New-Volume -FriendlyName More -Size 100GB' '(Get-VirtualDisk More).NumberOfDataCopies'
 }
 
-only_in_0_5_0() {
-  since_0_5_0
-}
-
-only_in_0_6_0() {
-  since_0_5_0
+check_0_6_0() {
+  check_0_5_0
 
   # The release stored no causes, but a later failure gets one.
   unpack staged-failures
@@ -127,7 +118,6 @@ only_in_0_6_0() {
   unpack ended-drain
   expect 0 '^WEB +N1 +Online' say 'advance 1d' Get-ClusterGroup
 
-  # Each rule that 0.6.0 corrected gives another result here with the defaults of 0.5.
   unpack paused-nodes
   expect 0 '^Online,Offline$' say 'advance 1min' "(Get-ClusterGroup SQL,WEB).State -join ','"
   expect 0 '^WEB +N2 +Online' say 'Resume-ClusterNode N2' 'advance 1min' Get-ClusterGroup
@@ -152,7 +142,7 @@ only_in_0_6_0() {
     say 'Stop-VM MOVED -TurnOff' 'Start-VM MOVED' 'Get-VMNetworkAdapter -VMName MOVED' 'show gaps'
 }
 
-only_in_0_7_0() {
+check_0_7_0() {
   check_digests
 
   unpack visible-moves
@@ -175,7 +165,7 @@ only_in_0_7_0() {
   done
 }
 
-only_in_0_8_0() {
+check_0_8_0() {
   check_digests
 
   # Without their lists, the calls would have saved both VMs.
@@ -192,14 +182,9 @@ only_in_0_8_0() {
   done <"$old/unreadable/digests.txt"
 }
 
-since_0_9_0() {
+check_0_9_0() {
   check_digests
-}
 
-only_in_0_9_0() {
-  since_0_9_0
-
-  # Each rule that 0.9.0 corrected gives another result here with the defaults of 0.8.
   unpack new-owner
   expect 0 '^Available Storage$' say '(Get-ClusterResource "Cluster Disk 1").OwnerGroup.Name'
   expect 0 '' say 'fault vm WEB crash' 'advance 1h' 'check vm WEB LastMigration "N1 to N2"'
@@ -209,22 +194,21 @@ only_in_0_9_0() {
   expect 1 'WEB will be down for at least 600' say 'fault host N2 crash' 'check downtime WEB below 10min'
 }
 
-only_in_0_10_0() {
-  since_0_9_0
+check_0_10_0() {
+  check_digests
 
-  # Each rule that 0.10.0 corrected gives another result here with the defaults of 0.9.
   unpack long-faults
   expect 0 '^B +Down' say 'advance 30d' Get-ClusterNode
 }
 
-only_in_0_11_0() {
-  since_0_9_0
+check_0_11_0() {
+  check_digests
   unpack two-sides
   expect 0 '^4$' say '(Get-Cluster -Name N4).RouteHistoryLength'
   expect 0 '^N4 +Up' say 'fault partition N1,N2,N3,N5 N4 mended' 'advance 1h' Get-ClusterNode
 }
 
-"only_in_$(echo "$release" | tr . _)" || bad=$((bad + 1))
+"check_$(echo "$release" | tr . _)" || bad=$((bad + 1))
 
 # --- databases ---
 unpack updating
