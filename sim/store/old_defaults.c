@@ -1,6 +1,6 @@
 #include "sim/store/old_defaults.h"
 #include "model/control/object_property.h"
-#include "model/properties/property_number.h"
+#include "model/properties/stored_property.h"
 
 static const struct old_default {
   int64_t format;
@@ -34,8 +34,7 @@ static void store_if_unset(struct cluster *cluster, struct property_holder holde
   uint8_t value[PROPERTY_VALUE_MAX];
   size_t size = row->format == FORMAT_DWORD ? sizeof(uint32_t) : sizeof(uint64_t);
   if (!cluster->created || !property_schema_exists_in(cluster, row) ||
-      stored_property_find(cluster, holder, is_private, row->name) != CLUSTER_NONE ||
-      (old->text == NULL && old->number == property_default_number(cluster, row)))
+      stored_property_find(cluster, holder, is_private, row->name) != CLUSTER_NONE)
     return;
   for (size_t i = 0; i < size; i++)
     value[i] = (uint8_t)(old->number >> (8 * i));
