@@ -4,6 +4,7 @@
 #include "sim/labs/lab_session.h"
 #include "sim/requests/world.h"
 #include "tests/support/test.h"
+#include "tests/support/unrestricted_lab.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -20,6 +21,7 @@
 static char error[LAB_ERROR_SIZE];
 static struct session *session;
 static struct lab_session *started;
+static bool refuses_nothing;
 
 static struct lab *parse(const char *lines) {
   char text[2048];
@@ -42,7 +44,7 @@ static bool try_to_start(const char *lines) {
   if (lab == NULL)
     return false;
   session = session_open(&(struct scenario_options){.database = NULL}, error, sizeof error);
-  started = lab_session_start(session, lab, error);
+  started = (refuses_nothing ? unrestricted_lab_start : lab_session_start)(session, lab, error);
   return started != NULL;
 }
 
@@ -444,11 +446,12 @@ Test(deeds, each_kind_of_offer_also_limits_alone) {
 }
 
 Test(deeds, what_could_not_be_refused_fails_the_lab) {
+  refuses_nothing = true;
   start(OFFERS "check node A State Up");
   type("fault network LAN bandwidth=1Gbit");
   cr_assert(!grade().solved && grade().count == 2);
   cr_expect_str_eq(grade().checks[1].found, "fault network LAN bandwidth=1Gbit");
-  cr_assert(session_undo(session).ok);
+  start(OFFERS "check node A State Up");
   type("Set-ClusterQuorum -FileShareWitness \\\\fs\\witnes");
   cr_assert(!grade().solved && grade().count == 2);
   cr_expect_str_eq(grade().checks[1].found, "\\\\fs\\witnes");

@@ -8,6 +8,7 @@
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/words.h"
 #include "tests/support/test.h"
+#include "tests/support/unrestricted_lab.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -335,7 +336,8 @@ static bool try_answer(const char *name, const char *const *line, size_t count, 
     wrong++;
   cr_assert(wrong > 0 || strcmp(line[0], "right") == 0, "%s, %s: expected right or wrong", name,
             by);
-  struct trainee trainee = start(name);
+  /* The library refuses no fault and no share, so there the grade has to. */
+  struct trainee trainee = start_with(wrong > 0 ? unrestricted_lab_start : lab_session_start, name);
   for (size_t i = wrong > 0 ? wrong : 1; i < count; i++)
     (wrong > 0 ? type_and_watch : type)(&trainee, line[i]);
   if (wrong > 0)
