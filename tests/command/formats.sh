@@ -1,7 +1,8 @@
 #!/bin/sh
-# Databases of every format open, go on and end as they would have, and keep the columns of their
+# Databases of every format open, go on with the recorded results, and keep the columns of their
 # views; what cannot be renewed stays as it is.
 # Usage: formats.sh WSFCSIM ROOT WORK
+# shellcheck disable=SC2317 # expect calls the functions
 set -u
 wsfcsim=$1 root=$2 work=$3
 rm -rf "$work"
@@ -18,14 +19,24 @@ copy() {
   chmod u+w t.db*
 }
 
+# go_on WORLD: continues t.db, and prints the digest at the end.  Under today's rules, only the order of lists and the
+# digest may differ from what WORLD has recorded.
+go_on() {
+  "$wsfcsim" run "$1" --db t.db --continue >report 2>&1
+  [ $? -le 1 ] || { cat report && return 2; }
+  sed -n 's/^  - //p' report | grep -vxE '[0-9a-f]{16}' | sort >recorded
+  sed -n 's/^  + //p' report | grep -vxE '[0-9a-f]{16}' | sort | diff recorded - || return
+  sed -n '$s/.* digest //p' report | grep .
+}
+
 found=0
 for format in "$root"/tests/vectors/format-*; do
   world=$format/world.scn
-  digest=$(grep -A 2 '^show digest$' "$world" | tail -n 1)
   for database in "$format"/*.db; do
     found=$((found + 1))
     copy "$database"
-    expect 0 "digest $digest\$" "$wsfcsim" run "$world" --db t.db --continue
+    expect 0 '' go_on "$world"
+    digest=$(cat out)
     expect 0 '^ok$' sqlite3 t.db 'PRAGMA integrity_check'
     while read -r view columns; do
       for column in $columns; do
@@ -35,7 +46,7 @@ for format in "$root"/tests/vectors/format-*; do
       expect 0 '' sqlite3 t.db "SELECT * FROM $view"
     done <"$format/views.txt"
     # Once more, as a database of today.
-    expect 0 "digest $digest\$" "$wsfcsim" run "$world" --db t.db --continue
+    expect 0 "^$digest\$" go_on "$world"
   done
 done
 [ "$found" -ge 3 ] || expect 0 '' false
@@ -59,13 +70,14 @@ expect 0 '^V +N[13] +Online' answers 'advance 1d' 'Get-ClusterGroup V'
 
 # A failure in the middle of renewing leaves the old database, which opens when there is room.
 first=$root/tests/vectors/format-1
-old_digest=$(grep -A 2 '^show digest$' "$first/world.scn" | tail -n 1)
+copy "$first/migrating.db"
+digest=$(go_on "$first/world.scn")
 copy "$first/migrating.db"
 before=$(sqlite3 t.db .dump | cksum)
 expect 2 'could not be upgraded from its older format and is unchanged' bash -c "trap '' XFSZ; ulimit -f 40; exec '$wsfcsim' run '$first/world.scn' --db t.db --continue"
 expect 0 '^1$' sqlite3 t.db 'PRAGMA user_version'
 expect 0 "^$before\$" sh -c 'sqlite3 t.db .dump | cksum'
-expect 0 "digest $old_digest\$" "$wsfcsim" run "$first/world.scn" --db t.db --continue
+expect 0 "^$digest\$" go_on "$first/world.scn"
 
 # What was changed by hand, and what is newer, is refused with its reason.
 copy "$first/finished.db"

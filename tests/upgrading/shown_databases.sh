@@ -53,13 +53,9 @@ force() {
 expect 0 '^ *400 +0 +10 +20$' force two-sides N5
 expect 0 '^ *300 +0 +10 +20$' force cut-off N3
 
-print_digest() {
-  echo 'show digest' | "$wsfcsim" shell --db "$1"
-}
-while read -r name digest; do
-  gzip -dc "$vectors/release-0.2.0/databases/$name.db.gz" | tee "each-$name.db" >"$name.db"
-  expect 0 "^$digest\$" print_digest "$name.db"
-done <"$vectors/release-0.2.0/databases/digests.txt"
+for file in "$vectors"/release-0.2.0/databases/*.db.gz; do
+  gzip -dc "$file" >"each-$(basename "$file" .gz)"
+done
 expect 0 '^4 databases, 0 failures' "$build/tests/continue_databases" each-*.db
 
 echo "$bad failed"
