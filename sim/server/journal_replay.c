@@ -86,7 +86,7 @@ static bool get_writer(struct journal_replay *replay, const json_t *object) {
   snprintf(replay->version, sizeof replay->version, "%s", version != NULL ? version : "0.2.0");
   if (rules == NULL || !release_of_version(rules, replay->rules))
     return expected(replay, "a release", "defaults");
-  replay->by_times = replay->by_times || strcmp(replay->version, program_version()) != 0 ||
+  replay->by_times = strcmp(replay->version, program_version()) != 0 ||
                      json_object_get(object, "defaults_digest") != NULL;
   return true;
 }
@@ -148,10 +148,8 @@ static bool begin(struct journal_replay *replay, const struct journal_entry *ent
   if (replay->server == NULL)
     return false;
   replay->server->replaying = true;
-  if (replay->by_times || world_digest(server_world(replay->server)) == entry->value)
-    return true;
-  replay->has_diverged = !needs_database;
-  return fail(replay, needs_database
+  return replay->by_times || world_digest(server_world(replay->server)) == entry->value ||
+         fail(replay, needs_database
                           ? "the database is not in the state that the server began with"
                           : "the scenario builds another cluster than it did in the server; the "
                             "journal was changed, or written by another build");
@@ -181,9 +179,6 @@ static bool replay_entry(struct journal_replay *replay, struct journal_entry *en
   bool ok = server_apply(replay->server, entry, &answer) ||
             excuse_dll_answer(replay, entry, answer.line.error) || fail(replay, answer.line.error);
   remote_answer_free(&answer);
-  replay->has_diverged =
-      !ok && !replay->by_times &&
-      (replay->server->steps != entry->steps || world_now(replay->server->world) != entry->time);
   replay->ended = entry->kind == ENTRY_END;
   replay->recorded_digest = entry->value;
   return ok;

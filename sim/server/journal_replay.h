@@ -12,10 +12,7 @@ struct journal_replay {
   uint64_t recorded_digest;            /* of that entry */
   char version[32];                    /* of the program that wrote the journal */
   char rules[RELEASE_NAME_SIZE];       /* the release whose rules that program used */
-  /* That was another version or build, so steps and digests cannot be compared.  The caller may set
-   * it before the first line. */
-  bool by_times;
-  bool has_diverged; /* the error is that the cluster differs from the server's before its end */
+  bool by_times; /* that was another version or build, so steps and digests cannot be compared */
   /* Optional, and only used with `by_times`; as in struct server_options. */
   void (*on_invalid_line)(void *context, const char *line, const char *error);
   void *context;

@@ -152,8 +152,7 @@ expect 2 'damaged.journal:1: expected a release as "defaults"' "$wsfcsim" replay
 sed '1s/"digest":"[^"]*"/"digest":"0000000000000000"/' journal >cluster.journal
 sed '$s/"steps":/&1/' journal >steps.journal
 for file in cluster.journal steps.journal; do
-  expect 1 'replayed by its times' "$wsfcsim" replay $file
-  expect 1 "^$digest\$" "$wsfcsim" replay $file
+  expect 2 'written by another build' "$wsfcsim" replay $file
 done
 
 # --- shards of one version with different rules ---

@@ -97,19 +97,6 @@ static int report_replay(const struct journal_replay *replay, const char *path) 
   return EXIT_DIFFERENCE;
 }
 
-/* Builds between two releases have the same version, but may have other rules.  Such a journal
- * cannot be told from a changed one, so it is replayed, but counts as a difference. */
-static int replay_file(struct journal_replay *replay, struct journal_place *place, FILE *file) {
-  int result = replay_lines(replay, place, file);
-  if (result == EXIT_AS_EXPECTED)
-    return report_replay(replay, place->path);
-  if (!replay->has_diverged || fseek(file, 0, SEEK_SET) != 0)
-    return result;
-  journal_replay_free(replay);
-  *replay = (struct journal_replay){.database = replay->database, .by_times = true};
-  return replay_file(replay, place, file) == EXIT_AS_EXPECTED ? EXIT_DIFFERENCE : EXIT_UNUSABLE;
-}
-
 static int replay_command(const struct command_line *line) {
   struct journal_replay replay = {0};
   int result = command_line_store(line, &replay);
@@ -121,7 +108,9 @@ static int replay_command(const struct command_line *line) {
   if (file == NULL)
     return complain("%s: %s", line->operands[0], strerror(errno));
   struct journal_place place = {.path = line->operands[0]};
-  result = replay_file(&replay, &place, file);
+  result = replay_lines(&replay, &place, file);
+  if (result == EXIT_AS_EXPECTED)
+    result = report_replay(&replay, place.path);
   journal_replay_free(&replay);
   (void)fclose(file);
   return result;
@@ -134,8 +123,7 @@ const struct subcommand replay_subcommand = {
     .description = "Repeats every change in a journal of 'wsfcsim serve', at the same simulated "
                    "times, and prints the digest of the cluster at the end, after the grade if a "
                    "lab was running. The exit code is 1 if "
-                   "the server took other steps or ended with another digest. The digests are not "
-                   "compared if another "
+                   "the server ended with another digest. The digests are not compared if another "
                    "version wrote the journal.",
     .groups = {{"Options", replay_option_table, 0}},
     .examples = {{"replay test.journal", "Prints the digest that the server ended with."},
