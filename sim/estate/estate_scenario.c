@@ -5,8 +5,8 @@
 #include "sim/estate/failed_role.h"
 #include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/language/default_pool.h"
-#include "sim/scenario/language/program_version.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/real_cluster/stated_properties.h"
 #include "sim/scenario/scenario.h"
 #include <assert.h>
@@ -237,7 +237,8 @@ void estate_write_assumptions(const struct estate *estate, struct text *study) {
 }
 
 static void put_all(const struct estate *estate, struct text *out) {
-  text_format(out, "# Written by wsfcsim %s.\n# Imported from", program_version());
+  saved_lines_name_writer(out);
+  text_add(out, "# Imported from");
   for (size_t i = 0; i < estate->file_count; i++) {
     text_add(out, i > 0 ? ", " : " ");
     put_file_name(estate->files[i].path, out);

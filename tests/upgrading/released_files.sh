@@ -115,6 +115,11 @@ check_scenario() {
   0.7.0/study-load.scn) expect 0 'would need 280 % of the processors' "$wsfcsim" whatif "$1" ;;
   0.[56].0/rehearsal.scn) ask_server "$1" 'Get-WURebootStatus HV3 -Silent' '^True$' ;;
   */rehearsal.scn) ask_server "$1" Get-ClusterGroup '^SQL-VM2 +HV2 +Online' ;;
+  0.3.0/*) expect 0 'note: written for the rules of wsfcsim 0.3 or earlier' "$wsfcsim" run "$1" ;;
+  */captured.scn | */imported.scn | */collected.scn | */calibrated.scn)
+    expect 0 ' 0 differences' "$wsfcsim" run "$1"
+    has_notes 1
+    ;;
   *) expect 0 ' 0 differences' "$wsfcsim" run "$1" ;;
   esac
 }

@@ -1,7 +1,7 @@
 /* wsfcsim calibrate: settings that reproduce the live migrations somebody measured. */
 #include "sim/calibrate/measured_file.h"
 #include "sim/calibrate/prediction.h"
-#include "sim/scenario/language/program_version.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
@@ -102,7 +102,7 @@ static int calibrate(const struct measurements *measurements) {
   else if (!good || !prediction_try(measurements, &error))
     result = complain("calibrate: out of memory");
   if (result == EXIT_AS_EXPECTED) {
-    text_format(&out, "# Written by wsfcsim %s.\n", program_version());
+    saved_lines_name_writer(&out);
     explain(&calibration, &error, &out);
     print_scenario(&calibration, &out);
     print_text(stdout, text_get(&out));

@@ -2,7 +2,7 @@
 #include "sim/estate/inventory/inventory_copy.h"
 #include "sim/estate/inventory/inventory_pool.h"
 #include "sim/estate/inventory/inventory_unread.h"
-#include "sim/scenario/language/program_version.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,7 +20,7 @@ static void index_names(struct inventory_copy *copy, const char *list, struct na
 
 static void copy_heading(struct inventory_copy *copy) {
   uint64_t level = inventory_number(copy->cluster, "functionalLevel");
-  text_format(copy->text, "# Written by wsfcsim %s.\n", program_version());
+  saved_lines_name_writer(copy->text);
   text_add(
       copy->text,
       "# Imported from an inventory of Export-WsfcsimInventory.ps1.\n"

@@ -54,6 +54,23 @@ static bool note_defaults_line(const char *line, struct text *note) {
          release_of_defaults(words.word[1].text, release) && other_release_note(release, note);
 }
 
+/* Up to 0.3.0, `capture`, `import` and `calibrate` wrote neither a version nor a line `defaults`.
+ */
+static bool has_unnamed_writer(const struct scenario_file *file) {
+  static const char *const headings[] = {
+      "# A running cluster, captured through ClusAPI.", "\n# Not in the file",
+      "# The bandwidth is estimated from ", "# The bandwidth is assumed. An estimate needs "};
+  bool found = false;
+  for (size_t i = 0; i < file->included_count; i++)
+    found = found || has_unnamed_writer(&file->included[i]);
+  if (file->bytes == NULL || strstr(file->bytes, SCENARIO_WRITTEN_BY) != NULL ||
+      strstr(file->bytes, "\ndefaults ") != NULL)
+    return found;
+  for (size_t i = 0; i < sizeof headings / sizeof headings[0]; i++)
+    found = found || strstr(file->bytes, headings[i]) != NULL;
+  return found;
+}
+
 bool other_release_note_of_file(const struct scenario_file *file, struct text *note) {
   for (size_t i = 0; i < file->count; i++)
     if (note_defaults_line(file->commands[i].text, note))
@@ -61,5 +78,11 @@ bool other_release_note_of_file(const struct scenario_file *file, struct text *n
   for (size_t i = 0; i < file->count; i++)
     if (file->commands[i].saved_by[0] != '\0')
       return other_release_note(file->commands[i].saved_by, note);
-  return false;
+  if (!has_unnamed_writer(file))
+    return false;
+  text_format(note,
+              "written for the rules of wsfcsim 0.3 or earlier, but runs under those of %s; if 0.2 "
+              "wrote it, some default values differ too",
+              program_release());
+  return true;
 }

@@ -5,7 +5,9 @@
 #include "sim/scenario/language/scenario_file.h"
 
 /* Its files name neither a version nor rules.  It is the oldest that a line `defaults` may name. */
-#define UNNAMED_RELEASE "0.2"
+#define UNNAMED_RELEASE     "0.2"
+
+#define SCENARIO_WRITTEN_BY "# Written by wsfcsim "
 
 /* Sets `release` to "0.8" for a text that begins with "0.8" or "0.8.1".  Returns false if the text
  * does not begin with a version. */
@@ -19,7 +21,7 @@ bool release_of_defaults(const char *name, char release[RELEASE_NAME_SIZE]);
 bool other_release_note(const char *release, struct text *note);
 
 /* The same for the release that a line `defaults` of the file names, or else for the one that saved
- * its lines. */
+ * or wrote its lines. */
 bool other_release_note_of_file(const struct scenario_file *file, struct text *note);
 
 #endif

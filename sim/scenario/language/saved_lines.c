@@ -5,8 +5,6 @@
 #include "sim/scenario/language/transcript.h"
 #include <string.h>
 
-#define WRITTEN_BY "# Written by wsfcsim "
-
 static const char *after_line_end(const char *line) {
   line += strcspn(line, "\n");
   return line + (*line == '\n');
@@ -34,7 +32,7 @@ static bool is_unnamed_session(const struct scenario_file *file) {
 /* A comment that names a writer holds until the next such comment. */
 static void read_writer(const char *line, char saved_by[RELEASE_NAME_SIZE]) {
   size_t length = strlen(TRANSCRIPT_SAVED_BY);
-  if (strncmp(line, WRITTEN_BY, strlen(WRITTEN_BY)) == 0 ||
+  if (strncmp(line, SCENARIO_WRITTEN_BY, strlen(SCENARIO_WRITTEN_BY)) == 0 ||
       (strncmp(line, TRANSCRIPT_SAVED_BY, length) == 0 &&
        release_of_version(line + length, saved_by) && strcmp(saved_by, program_release()) == 0))
     saved_by[0] = '\0';
@@ -55,7 +53,7 @@ void saved_lines_mark(struct scenario_file *file) {
 }
 
 void saved_lines_name_writer(struct text *text) {
-  text_format(text, WRITTEN_BY "%s.\n", program_version());
+  text_format(text, SCENARIO_WRITTEN_BY "%s.\n", program_version());
 }
 
 void saved_lines_name_origin(const struct scenario_file *file, size_t index, struct text *text) {

@@ -3,7 +3,7 @@
 #include "model/reports/describe.h"
 #include "model/resources/resource.h"
 #include "sim/scenario/language/caution_lines.h"
-#include "sim/scenario/language/program_version.h"
+#include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/core_objects.h"
 #include "sim/scenario/reading/unread.h"
@@ -237,7 +237,7 @@ static void put_cautions(const struct capture *capture, bool partial, struct tex
 /* What is missing stands above everything else. */
 static enum capture_outcome put_together(struct capture *capture, struct text *text) {
   bool partial = capture->real.unread.used > 0 || capture->real.unread.failed;
-  text_format(text, "# Written by wsfcsim %s.\n", program_version());
+  saved_lines_name_writer(text);
   text_add(
       text,
       "# A running cluster, captured through ClusAPI. The memory of hosts and virtual machines\n# "
