@@ -305,7 +305,7 @@ expect 2 'not a database|not a wsfcsim database' "$wsfcsim" run "$live" --db tex
 expect 2 'missing.db: the database cannot be opened' "$wsfcsim" run "$live" --db missing.db --continue
 expect 2 'cannot be written|cannot be opened' "$wsfcsim" run "$live" --db no/such/folder/lab.db
 cp lab.db newer.db && sqlite3 newer.db 'pragma user_version = 99'
-expect 2 'newer wsfcsim: its format is 99, this version supports 2' "$wsfcsim" run "$live" --db newer.db --continue
+expect 2 'newer wsfcsim: its format is 99, this version supports 3' "$wsfcsim" run "$live" --db newer.db --continue
 cp lab.db changed.db && sqlite3 changed.db 'drop trigger node_UPDATE; update node set memory = 1'
 expect 2 'checksum' "$wsfcsim" run "$live" --db changed.db --continue
 size=$(wc -c <lab.db)

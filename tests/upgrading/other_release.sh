@@ -155,6 +155,22 @@ for file in cluster.journal steps.journal; do
   expect 2 'written by another build' "$wsfcsim" replay $file
 done
 
+# --- a retired switch changes nothing, and only its earlier value gets a note ---
+digest=$(say "$cluster" 'show digest')
+awk -F '"' '/^RETIRED/ { print $2, $4, $6 }' "$root/model/state/retired_switches.def" >retired
+expect 0 '^20$' grep -c . retired
+while read -r name earlier value; do
+  prints 1 "note: .*$name is retired.* $name=$value\$" 0 say "switch $name=$earlier" "$cluster" 'show digest'
+  expect 0 "^$digest\$" say "switch $name=$earlier" "$cluster" 'show digest' </dev/null
+  prints 0 note: 0 say "switch $name=$value" "$cluster"
+done <retired
+expect 2 'memory-file is retired, and always takes-space' say 'switch memory-file=maybe'
+lines 'switch memory-file=free' "$cluster" >retired.scn
+prints 1 'memory-file is retired' 0 "$wsfcsim" run retired.scn
+prints 1 'memory-file is retired' 0 "$wsfcsim" serve retired.scn -- true
+prints 1 'memory-file is retired' 0 "$wsfcsim" whatif retired.scn --lose each
+prints 1 'memory-file is retired' 0 library retired.scn
+
 # --- shards of one version with different rules ---
 for part in 1 2; do
   expect 0 '' "$wsfcsim" whatif study.scn --trials 2 --no-guesses --shard $part/2 --out part$part
