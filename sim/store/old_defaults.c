@@ -1,6 +1,8 @@
 #include "sim/store/old_defaults.h"
 #include "model/control/object_property.h"
 #include "model/properties/stored_property.h"
+#include "sim/store/store_format.h"
+#include <stdio.h>
 
 static const struct old_default {
   int64_t format;
@@ -19,11 +21,28 @@ enum { OLD_DEFAULT_COUNT = sizeof old_defaults / sizeof old_defaults[0] };
 
 static const struct property_holder cluster_itself = {CONTROL_OBJECT_CLUSTER, 0};
 
-uint32_t old_defaults_room(int64_t format, uint32_t resources) {
-  uint32_t room = 1; /* for old_defaults_store_number() */
+/* In another view or a copy, any resource may have this type. */
+static int64_t count_holders(sqlite3 *db, enum property_set set) {
+  int64_t holders = set == SCHEMA_SET_CLUSTER;
+  for (unsigned type = 0; type < TYPE_COUNT; type++) {
+    char sql[200];
+    int64_t count = 0;
+    snprintf(sql, sizeof sql,
+             "SELECT count(*) FROM resource WHERE type = %u OR EXISTS (SELECT 1 FROM other_view)"
+             " OR EXISTS (SELECT 1 FROM configuration_copy)",
+             type);
+    if (property_set_of_type((enum resource_type)type) == set &&
+        store_query_number(db, sql, &count))
+      holders += count;
+  }
+  return holders;
+}
+
+int64_t old_defaults_room(sqlite3 *db, int64_t format) {
+  int64_t room = 1; /* for old_defaults_store_number() */
   for (size_t i = 0; i < OLD_DEFAULT_COUNT; i++)
     if (format <= old_defaults[i].format)
-      room += property_schema_at(old_defaults[i].row)->set == SCHEMA_SET_CLUSTER ? 1 : resources;
+      room += count_holders(db, property_schema_at(old_defaults[i].row)->set);
   return room;
 }
 

@@ -2,9 +2,10 @@
 #define SIM_STORE_OLD_DEFAULTS_H
 /* Gives the unset properties of an older database the values of old_defaults.def. */
 #include "model/properties/property_schema.h"
+#include "sim/store/store_state.h"
 
-/* The most values that old_defaults_store() adds to a cluster with so many resources. */
-uint32_t old_defaults_room(int64_t format, uint32_t resources);
+/* The most values that old_defaults_store() adds to a view of this database. */
+int64_t old_defaults_room(sqlite3 *db, int64_t format);
 
 /* For one view or copy of the configuration, which must have that room. */
 void old_defaults_store(struct cluster *cluster, int64_t format);

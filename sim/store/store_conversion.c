@@ -38,13 +38,11 @@ static bool take_retired_switches(struct store *store, struct conversion *conver
 
 /* Every view has as many slots of properties and of resources as the first. */
 static bool raise_limit(struct store *store, const struct conversion *conversion) {
-  int64_t resources = 0;
   char sql[200];
-  (void)store_query_number(store->db, "SELECT count(*) FROM resource", &resources);
   snprintf(sql, sizeof sql,
-           "UPDATE setting SET value = max(value, (SELECT count(*) FROM property) + %lu)"
+           "UPDATE setting SET value = max(value, (SELECT count(*) FROM property) + %lld)"
            " WHERE name = 'limit.properties'",
-           (unsigned long)old_defaults_room(conversion->defaults, (uint32_t)resources));
+           (long long)old_defaults_room(store->db, conversion->defaults));
   return sqlite3_exec(store->db, sql, NULL, NULL, NULL) == SQLITE_OK;
 }
 
