@@ -49,6 +49,12 @@ static bool is_meant_to_run(const struct run *run, const struct cluster *cluster
   if (vm != CLUSTER_NONE && (!capacity_allows_start(cluster) ||
                              vm_storage_any(cluster, cluster_vm(cluster, vm), is_not_online, 0)))
     return false;
+  /* The memory may be on another node, and FailoverThreshold 0 keeps the role from going there. */
+  if (vm != CLUSTER_NONE && cluster_group(cluster, resource->group)->failover_threshold == 0 &&
+      cluster_vm(cluster, vm)->memory >
+          capacity_left_for(cluster, vm, cluster_vm(cluster, vm)->host) &&
+      resource->state == RESOURCE_FAILED)
+    return false;
   if (resource->type != TYPE_VIRTUAL_MACHINE || resource->vm == CLUSTER_NONE)
     return resource->persistent_online && resource_can_be_online(cluster, index);
   return run->history.intents[resource->vm] == INTENT_RUN &&
