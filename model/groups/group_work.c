@@ -125,7 +125,9 @@ static void note_refused_start(struct cluster *cluster, uint32_t index, struct e
   bool wanted = false, possible = placement_possible(cluster, index, group->owner);
   for (uint32_t i = 0; i < group->resource_count; i++) {
     const struct resource *resource = cluster_resource(cluster, group->resources[i]);
-    wanted = wanted || (resource->persistent_online && resource_is_down(resource->state) &&
+    /* After a move that was abandoned, a resource may still be on its way offline. */
+    bool goes_down = resource_is_down(resource->state) || resource->goal == GOAL_OFFLINE;
+    wanted = wanted || (resource->persistent_online && goes_down &&
                         (group->resources[i] != cluster->witness || !possible));
   }
   if (!wanted || !node_takes_part(cluster, group->owner) || group->moving_to != CLUSTER_NONE)
