@@ -111,6 +111,7 @@ static void begin_cluster(void) {
     live_story_be_brief(library.story);
   live_story_begin(library.story, library.cluster.world, "the set-up",
                    watched_lab_hides_notes(library.cluster.lab));
+  library_gaps_set_lab(library.cluster.lab != NULL);
   library_await_begin_cluster();
   if (library.cluster.database != NULL)
     has_opened_database = true;

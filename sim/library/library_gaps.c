@@ -2,6 +2,7 @@
 #include "model/control/control_codes.h"
 #include "sim/clusapi/sdk/clusapi.h"
 #include "sim/library/call_observer.h"
+#include "sim/library/failed_exit.h"
 #include "sim/library/library_server.h"
 #include "sim/library/process_forks.h"
 #include "sim/library/wsfcsim.h"
@@ -33,6 +34,7 @@ static struct {
   _Atomic(uv_pid_t)
       owner; /* the process that met a gap, and not one that was forked from it later */
   atomic_bool is_unreported; /* a gap could not be written to the file of GAP_FILE_VARIABLE */
+  atomic_bool is_in_lab;
   place_finder *find_place;
   char *strict, *allowed; /* see WsfcsimJudgeGapsBy() */
   int exit_status;
@@ -60,19 +62,26 @@ static struct gap_policy policy(void) {
                        gaps.allowed != NULL ? gaps.allowed : environment_value(GAP_ALLOW_VARIABLE));
 }
 
+/* Only the outermost judge fails, so that a gap stops no later step of the same run. */
 void library_gaps_judge_at_exit(void) {
   if (gaps.owner != uv_os_getpid())
     return;
-  const struct gap_policy rules = policy();
-  if (!rules.strict && !gaps.is_unreported)
-    return;
-  (void)fflush(NULL);
+  bool is_in_file = environment_value(GAP_FILE_VARIABLE) != NULL && !gaps.is_unreported;
+  (void)fflush(stdout); /* not every stream: a thread in fgets() keeps the lock of its own */
   lock();
-  if (environment_value(GAP_FILE_VARIABLE) == NULL || gaps.is_unreported)
+  struct gap_policy rules = policy();
+  if (is_in_file || gap_server_judges())
+    gap_policy_only_list(&rules);
+  if (!is_in_file)
     gap_summary_print_as_client(&rules, &gaps.record);
-  if (gap_policy_fails(&rules, &gaps.record) && gaps.exit_status == 0)
-    _Exit(GAP_EXIT_CODE);
+  bool fails = gap_policy_fails(&rules, &gaps.record) && gaps.exit_status == 0;
   unlock();
+  if (fails)
+    failed_exit(GAP_EXIT_CODE);
+}
+
+void library_gaps_set_lab(bool is_in_lab) {
+  gaps.is_in_lab = is_in_lab;
 }
 
 #ifdef __GLIBC__
@@ -83,7 +92,7 @@ static void keep_exit_status(int status, void *context) {
 #endif
 
 /* The library must stay loaded until the process ends, even if the program unloads it. */
-static void prepare_strict_exit(void) {
+static void prepare_judged_exit(void) {
   static const char *const files[] = {
 #if defined _WIN32
     "clusapi.dll",
@@ -109,15 +118,6 @@ static void start_gaps(void) {
   (void)process_forks_watch(lock, unlock, unlock);
 }
 
-static void watch_exit_if_strict(void) {
-  static uv_once_t once = UV_ONCE_INIT;
-  lock();
-  bool strict = policy().strict;
-  unlock();
-  if (strict)
-    uv_once(&once, prepare_strict_exit);
-}
-
 /* --- recording --- */
 
 /* The file is not created here: it is gone when the program that would read it has ended. */
@@ -137,6 +137,7 @@ static bool append_to_file(const char *path, const struct text *lines) {
 
 /* Applies lines of gap_record.h to every record that this process feeds. */
 static void publish(const struct text *lines) {
+  static uv_once_t once = UV_ONCE_INIT;
   const char *path = environment_value(GAP_FILE_VARIABLE);
   lock();
   gaps.owner = uv_os_getpid();
@@ -148,7 +149,7 @@ static void publish(const struct text *lines) {
       (void)remove(path); /* so that its reader does not take it for complete */
   }
   unlock();
-  watch_exit_if_strict();
+  uv_once(&once, prepare_judged_exit);
   if (library_server_table() != NULL)
     remote_add_gaps(text_get(lines));
 }
@@ -165,6 +166,16 @@ static void publish_line(const char *line) {
   errno = number;
 }
 
+/* A judge further out cannot know what this process has accepted. */
+static void excuse_accepted(struct gap_record *met) {
+  lock();
+  struct gap_policy rules = policy();
+  if (gaps.is_in_lab)
+    gap_policy_only_list(&rules);
+  gap_policy_excuse(&rules, met);
+  unlock();
+}
+
 static void note(const char *kind, const char *name, const char *place, uint64_t count) {
   char found[GAP_TEXT_ROOM] = "";
   struct gap_record one = {.gaps = NULL};
@@ -177,6 +188,7 @@ static void note(const char *kind, const char *name, const char *place, uint64_t
   if (place == NULL && gaps.find_place != NULL)
     gaps.find_place(found, sizeof found);
   gap_record_add(&one, kind, name, place != NULL ? place : found, count);
+  excuse_accepted(&one);
   gap_record_write(&one, &lines);
   publish(&lines);
   gap_record_clear(&one);
@@ -249,7 +261,7 @@ void WINAPI WsfcsimFindPlacesWith(place_finder *finder) {
   gaps.find_place = finder;
 }
 
-/* The values of the two variables of strict mode. .NET keeps an environment of its own, so getenv()
+/* The values of the two variables of the policy. .NET keeps an environment of its own, so getenv()
  * does not see what a script has set. */
 void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed);
 void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed) {
@@ -260,7 +272,6 @@ void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed) {
   gaps.strict = text_duplicate(strict);
   gaps.allowed = text_duplicate(allowed);
   unlock();
-  watch_exit_if_strict();
 }
 
 /* CreateClusterNotifyPortV2 for CIM events.  Windows has those at every level, and the script has

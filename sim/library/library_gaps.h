@@ -14,7 +14,10 @@ void library_gaps_of_lines(const char *lines);
 /* Answers `show gaps` and `clear gaps`, and returns false for other lines. */
 bool library_gaps_answer(const char *line, struct world_line *answer);
 
-/* In strict mode, a gap ends the process here with GAP_EXIT_CODE, and nothing else runs. */
+/* While the cluster is that of a lab, its gaps are only listed. */
+void library_gaps_set_lab(bool is_in_lab);
+
+/* Lists the gaps. If one fails the run, the process ends here, and nothing else runs. */
 void library_gaps_judge_at_exit(void);
 
 #endif

@@ -53,6 +53,7 @@ void library_server_open(const char *scenario, const char *database, const char 
   if (!answer->line.ok)
     return;
   remote_answer_free(answer);
+  library_gaps_set_lab(false);
   if (scenario != NULL)
     remote_load_file(scenario, answer);
   else
@@ -74,6 +75,8 @@ void library_server_command(const char *line, const struct line_watcher *watcher
     remote_start_lab(lab, answer);
   else
     remote_answer_fail(answer, WIN32_INVALID_DATA, "%s", error);
+  if (answer->line.ok)
+    library_gaps_set_lab(true);
   lab_free(lab);
 }
 
@@ -86,6 +89,7 @@ static uint32_t status_of(const struct remote_answer *answer) {
 
 uint32_t library_server_start(const char *scenario) {
   struct remote_answer answer;
+  library_gaps_set_lab(false);
   remote_request(REQUEST_LOAD, 0, scenario, &answer);
   uint32_t status = status_of(&answer);
   remote_answer_free(&answer);

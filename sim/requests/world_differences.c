@@ -64,6 +64,28 @@ const char *difference_name(enum difference difference, char buffer[DIFFERENCE_N
   return buffer;
 }
 
+bool difference_is_harmless(const char *name) {
+  enum { HEADING_STORED = DIFFERENCE_COUNT, HEADING_HARMLESS };
+  static const uint16_t rows[] = {
+#define STORED(effect)          HEADING_STORED,
+#define HARMLESS(effect)        HEADING_HARMLESS,
+#define PROPERTY(id)            DIFFERENCE_PROPERTY_##id,
+#define VALUES(id, least, most) PROPERTY(id)
+#define SETTING(id)             DIFFERENCE_SETTING_##id,
+#define HIDDEN(id, name)        SETTING(id)
+#include "sim/requests/differences.def"
+  };
+  char buffer[DIFFERENCE_NAME_SIZE];
+  unsigned heading = HEADING_STORED;
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+    if (rows[i] >= DIFFERENCE_COUNT)
+      heading = rows[i];
+    else if (heading == HEADING_HARMLESS &&
+             strcmp(name, difference_name((enum difference)rows[i], buffer)) == 0)
+      return true;
+  return false;
+}
+
 /* --- sets --- */
 
 static void difference_set_add(struct difference_set *set, unsigned difference) {

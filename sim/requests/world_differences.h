@@ -27,6 +27,9 @@ struct difference_set {
 /* The name of the gap, such as "cluster property AutoAssignNodeSite".  It may be in `buffer`. */
 const char *difference_name(enum difference difference, char buffer[DIFFERENCE_NAME_SIZE]);
 
+/* Whether this is the name of a setting under a heading HARMLESS. */
+bool difference_is_harmless(const char *name);
+
 /* Removes the first difference from the set.  Returns DIFFERENCE_COUNT if the set is empty. */
 enum difference difference_set_take(struct difference_set *set);
 

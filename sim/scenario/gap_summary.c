@@ -1,6 +1,5 @@
 #include "sim/scenario/gap_summary.h"
 #include "model/state/object_name.h"
-#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/text/environment.h"
 #include "sim/text/input_file.h"
 #include <inttypes.h>
@@ -10,71 +9,11 @@
 
 enum { SUMMARY_LINES_MAX = 20 };
 
-/* Any other value means strict, so that a misspelling cannot let a test pass. */
-struct gap_policy gap_policy_of(const char *strict, const char *allowed) {
-  bool is_off = strict == NULL || strict[0] == '\0' || strcmp(strict, "0") == 0 ||
-                object_name_is(strict, "false");
-  return (struct gap_policy){.strict = !is_off, .prints_note = !is_off, .allowed = allowed};
+static const char *verdict_of(const struct gap_policy *policy) {
+  return policy->rule == GAPS_ARE_STRICT ? "strict mode fails the run" : "the run fails";
 }
 
-static bool allows_name(const struct gap_policy *policy, const char *kind, const char *name) {
-  char pattern[GAP_TEXT_ROOM], with_kind[GAP_KIND_ROOM + GAP_TEXT_ROOM];
-  snprintf(with_kind, sizeof with_kind, "%s %s", kind, name);
-  for (const char *at = policy->allowed; at != NULL && *at != '\0';) {
-    size_t length = strcspn(at, ";");
-    snprintf(pattern, sizeof pattern, "%.*s", (int)length, at);
-    /* The kind must be written out, or "c*" would allow every command and class. */
-    bool has_kind = strncmp(pattern, with_kind, strlen(kind) + 1) == 0;
-    if (length > 0 && name_pattern_matches(pattern, has_kind ? with_kind : name))
-      return true;
-    at += length + (at[length] == ';');
-  }
-  return false;
-}
-
-/* The words before a colon name a family, such as "a limit of wsfcsim", and allow all of it. */
-bool gap_policy_allows(const struct gap_policy *policy, const char *kind, const char *name) {
-  char family[GAP_TEXT_ROOM];
-  snprintf(family, sizeof family, "%.*s", (int)strcspn(name, ":"), name);
-  return allows_name(policy, kind, name) ||
-         (strcmp(kind, "behaviour") == 0 && allows_name(policy, kind, family));
-}
-
-static bool is_allowed(const struct gap_policy *policy, const struct gap *gap) {
-  return gap_policy_allows(policy, gap->kind, gap->name);
-}
-
-/* The first gap that fails the run, or NULL. */
-static const struct gap *failing_gap(const struct gap_policy *policy,
-                                     const struct gap_record *record, struct gap *room) {
-  const struct gap *gap = NULL;
-  for (size_t i = 0; policy->strict && (gap = gap_record_at(record, i, room)) != NULL; i++)
-    if (!is_allowed(policy, gap))
-      return gap;
-  return NULL;
-}
-
-static bool fails_for_errors(const struct gap_policy *policy, const struct gap_record *record) {
-  return policy->strict && record->errors != NULL;
-}
-
-bool gap_policy_fails(const struct gap_policy *policy, const struct gap_record *record) {
-  struct gap room;
-  return failing_gap(policy, record, &room) != NULL || fails_for_errors(policy, record);
-}
-
-void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_record *record,
-                              struct text *lines) {
-  struct gap room;
-  const struct gap *gap = NULL;
-  for (size_t i = 0; policy->strict && (gap = gap_record_at(record, i, &room)) != NULL; i++)
-    if (!is_allowed(policy, gap))
-      text_format(lines, "Strict mode does not allow the %s %s.\n", gap->kind, gap->name);
-  for (size_t i = 0; fails_for_errors(policy, record) && i < record->errors->count; i++) {
-    gap = &record->errors->gaps[i];
-    text_format(lines, "Strict mode does not allow the %s at %s.\n", gap->kind, gap->place);
-  }
-}
+/* --- the list --- */
 
 static bool is_not_found(const struct gap_policy *policy, const struct gap *gap) {
   if (policy->not_found == NULL || strcmp(gap->kind, "command") != 0)
@@ -85,163 +24,229 @@ static bool is_not_found(const struct gap_policy *policy, const struct gap *gap)
   return false;
 }
 
-/* Prints the gaps that are allowed, or the others. `count` counts them, printed or not. */
-static void print_gaps(const struct gap_policy *policy, const struct gap_record *record,
-                       bool not_found, bool allowed, size_t *count) {
+/* Why a gap that is listed does not fail the run. */
+static const char *remark_on(const struct gap_policy *policy, const struct gap *gap) {
+  if (gap_policy_allows(policy, gap->kind, gap->name))
+    return " (allowed)";
+  if (policy->rule == GAPS_ARE_LISTED || gap_policy_fails_entry(policy, gap))
+    return "";
+  return gap->excused < gap->count ? " (stored; no result here depends on it)" : " (allowed)";
+}
+
+/* Adds the gaps that have a remark, or the others. `count` counts them, added or not. */
+static void list_gaps(const struct gap_policy *policy, const struct gap_record *record,
+                      bool not_found, bool has_remark, size_t *count, struct text *out) {
   struct gap room;
   const struct gap *gap = NULL;
   for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++) {
-    if (is_allowed(policy, gap) != allowed || is_not_found(policy, gap) != not_found ||
+    const char *remark = remark_on(policy, gap);
+    if ((remark[0] != '\0') != has_remark || is_not_found(policy, gap) != not_found ||
         ++*count > SUMMARY_LINES_MAX)
       continue;
     if (*count == 1)
-      fprintf(stderr, "wsfcsim: these were used, but %s:\n",
-              not_found ? "not found" : "are not modelled");
-    fprintf(stderr, "  %s %s", gap->kind, gap->name);
+      text_format(out, "wsfcsim: these were used, but %s:\n",
+                  not_found ? "not found" : "are not modelled");
+    text_format(out, "  %s %s", gap->kind, gap->name);
     if (gap->count > 1)
-      fprintf(stderr, ", %" PRIu64 " times", gap->count);
+      text_format(out, ", %" PRIu64 " times", gap->count);
     if (gap->place[0] != '\0')
-      fprintf(stderr, ", %sat %s", gap->count > 1 ? "first " : "", gap->place);
-    fputs(allowed ? " (allowed)\n" : "\n", stderr);
+      text_format(out, ", %sat %s", gap->count > 1 ? "first " : "", gap->place);
+    text_format(out, "%s\n", remark);
   }
 }
 
-/* The length of "CLASS." if the record has several failing properties of the gap's class, or 0.
- * `is_first` says whether the gap is the first of them. */
-static size_t shared_class(const struct gap_policy *policy, const struct gap_record *record,
-                           size_t position, const struct gap *gap, bool *is_first) {
-  struct gap room;
-  const struct gap *other = NULL;
-  size_t length = strcspn(gap->name, ".") + 1, shared = 0;
-  *is_first = true;
-  for (size_t i = 0; (other = gap_record_at(record, i, &room)) != NULL; i++)
-    if (i != position && strcmp(gap->kind, "property") == 0 &&
-        strcmp(other->kind, gap->kind) == 0 && strncmp(other->name, gap->name, length) == 0 &&
-        !is_allowed(policy, other)) {
-      *is_first = *is_first && i > position;
-      shared = length;
-    }
-  return shared;
-}
-
-static void print_options(const struct gap_policy *policy, const struct gap_record *record) {
-  struct gap room;
-  const struct gap *gap = NULL;
-  size_t count = 0;
-  for (size_t i = 0; count < SUMMARY_LINES_MAX && (gap = gap_record_at(record, i, &room)) != NULL;
-       i++) {
-    bool is_first = true;
-    size_t length = shared_class(policy, record, i, gap, &is_first);
-    if (is_allowed(policy, gap) || !is_first)
-      continue;
-    count++;
-    fprintf(stderr, "  --allow-gap '%s ", gap->kind);
-    /* A shell, or the pattern itself, would give these characters another meaning. */
-    for (size_t at = 0; at < (length > 0 ? length : strlen(gap->name)); at++)
-      fputc(strchr("';`[]*", gap->name[at]) != NULL ? '?' : gap->name[at], stderr);
-    fputs(length > 0 ? "*'\n" : "'\n", stderr);
-  }
-}
-
-static void print_stand_ins(const struct gap_record *entries) {
+static void list_stand_ins(const struct gap_record *entries, struct text *out) {
   const struct gap *end = entries->gaps + entries->count;
   size_t used = 0;
   for (const struct gap *one = entries->gaps; one < end; one++)
     used += strcmp(one->kind, GAP_USED_STAND_IN) == 0;
-  fprintf(stderr, "wsfcsim: stand-ins used: %zu of %zu\n", used, entries->count - used);
+  text_format(out, "wsfcsim: stand-ins used: %zu of %zu\n", used, entries->count - used);
   for (const struct gap *one = entries->gaps; one < end; one++) {
     bool is_used = false;
     for (const struct gap *use = one; use < end && !is_used; use++)
       is_used = strcmp(use->kind, GAP_USED_STAND_IN) == 0 && object_name_is(use->name, one->name);
     if (!is_used)
-      fprintf(stderr, "  never used: %s, at %s\n", one->name, one->place);
+      text_format(out, "  never used: %s, at %s\n", one->name, one->place);
   }
 }
 
-static void print_failed_set_up(const struct gap *line) {
+/* --- why the run fails, and how to go on --- */
+
+static void explain_failed_set_up(const struct gap_policy *policy, const struct gap *line,
+                                  struct text *out) {
   const char *output = line->name;
-  fprintf(stderr,
-          "wsfcsim: strict mode fails the run, because this line of the set-up has failed: %s\n"
-          "If it is meant to fail, expect its output. Put this below it, and then an empty line:\n"
-          "----\n",
-          line->place);
+  text_format(out,
+              "wsfcsim: %s, because this line of the set-up has failed: %s\n"
+              "If it is meant to fail, expect its output. Put this below it, and then an empty "
+              "line:\n----\n",
+              verdict_of(policy), line->place);
   for (const char *end = NULL; (end = strstr(output, GAP_LINE_SEPARATOR)) != NULL;
        output = end + strlen(GAP_LINE_SEPARATOR))
-    fprintf(stderr, "%.*s\n", (int)(end - output), output);
+    text_format(out, "%.*s\n", (int)(end - output), output);
   if (strlen(line->name) > GAP_TEXT_ROOM - sizeof GAP_LINE_SEPARATOR - 1)
-    fputs("('wsfcsim run --rewrite' then adds the rest of the output)\n", stderr);
+    text_add(out, "('wsfcsim run --rewrite' then adds the rest of the output)\n");
 }
 
-static void print_errors(const struct gap_record *errors) {
-  size_t displayed = 0;
-  for (size_t i = 0; i < errors->count && i < SUMMARY_LINES_MAX; i++) {
+static void explain_errors(const struct gap_policy *policy, const struct gap_record *errors,
+                           struct text *out) {
+  size_t displayed = 0, count = 0;
+  for (size_t i = 0; errors != NULL && i < errors->count && count < SUMMARY_LINES_MAX; i++) {
     const struct gap *error = &errors->gaps[i];
+    if (!gap_policy_fails_entry(policy, error))
+      continue;
+    count++;
     if (strcmp(error->kind, GAP_FAILED_SET_UP) == 0) {
-      print_failed_set_up(error);
+      explain_failed_set_up(policy, error, out);
       displayed = 0;
       continue;
     }
     if (displayed++ == 0)
-      fputs("wsfcsim: strict mode fails the run, because these errors were displayed:\n", stderr);
-    fprintf(stderr, "  %s%s%s\n", error->place, error->place[0] != '\0' ? ": " : "", error->name);
+      text_format(out, "wsfcsim: %s, because these errors were displayed:\n", verdict_of(policy));
+    text_format(out, "  %s%s%s\n", error->place, error->place[0] != '\0' ? ": " : "", error->name);
   }
 }
 
-bool gap_summary_print_note(const struct gap_policy *policy, const struct gap_record *record) {
-  bool prints = policy->prints_note && record->has_migration_code;
-  if (prints)
-    fputs("wsfcsim: note: " MIGRATION_CODE_NOTE "\n", stderr);
-  return prints;
+/* A shell, or the pattern itself, would give some characters another meaning. */
+static void add_pattern_of(const struct gap *gap, struct text *out) {
+  char name[GAP_KIND_ROOM + GAP_TEXT_ROOM];
+  snprintf(name, sizeof name, "%s %s", gap->kind, gap->name);
+  for (const char *at = name; *at != '\0'; at++)
+    text_add_n(out, strchr("';`[]*", *at) != NULL ? "?" : at, 1);
+}
+
+/* The variable's new value replaces the old one, so it keeps the patterns that are there. */
+static void begin_advice(const struct gap_policy *policy, struct text *out) {
+  const char *allowed = policy->allowed != NULL ? policy->allowed : "";
+  text_format(out, "wsfcsim: %s, because Windows may answer differently. To accept that, %s:\n",
+              verdict_of(policy),
+              policy->has_options ? "add these options, before any --" : "set this variable");
+  if (policy->has_options)
+    return;
+  text_add(out, "  " GAP_ALLOW_VARIABLE "='");
+  for (const char *at = allowed; *at != '\0'; at++)
+    text_add_n(out, *at == '\'' ? "?" : at, 1);
+  if (allowed[0] != '\0' && allowed[strlen(allowed) - 1] != ';')
+    text_add(out, ";");
+}
+
+/* Every gap is named, however many there are, so that one step makes the run pass. */
+static void advise_on_gaps(const struct gap_policy *policy, const struct gap_record *record,
+                           struct text *out) {
+  struct gap room;
+  const struct gap *gap = NULL;
+  size_t count = 0;
+  for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++) {
+    if (!gap_policy_fails_entry(policy, gap))
+      continue;
+    if (count++ == 0)
+      begin_advice(policy, out);
+    text_add(out, policy->has_options ? "  --allow-gap '" : count > 1 ? ";" : "");
+    add_pattern_of(gap, out);
+    text_add(out, policy->has_options ? "'\n" : "");
+  }
+  if (count > 0 && !policy->has_options)
+    text_add(out, "'\n");
+}
+
+/* --- the summary --- */
+
+static void add_note(const struct gap_policy *policy, const struct gap_record *record,
+                     struct text *out) {
+  if (policy->prints_note && record->has_migration_code)
+    text_add(out, "wsfcsim: note: " MIGRATION_CODE_NOTE "\n");
+}
+
+void gap_summary_write(const struct gap_policy *policy, const struct gap_record *record,
+                       struct text *out) {
+  add_note(policy, record, out);
+  if (record->stand_ins != NULL && record->stand_ins->count > 0)
+    list_stand_ins(record->stand_ins, out);
+  for (int not_found = 0; not_found <= 1; not_found++) {
+    size_t count = 0;
+    list_gaps(policy, record, not_found, false, &count, out);
+    list_gaps(policy, record, not_found, true, &count, out);
+    if (count > SUMMARY_LINES_MAX)
+      text_format(out, "  and %zu more; Get-SimulatedGap and 'show gaps' list them all\n",
+                  count - SUMMARY_LINES_MAX);
+  }
+  explain_errors(policy, record->errors, out);
+  advise_on_gaps(policy, record, out);
+}
+
+static void print_and_free(struct text *summary) {
+  fputs(summary->failed ? "wsfcsim: out of memory for the list of gaps\n" : text_get(summary),
+        stderr);
+  text_free(summary);
 }
 
 void gap_summary_print(const struct gap_policy *policy, const struct gap_record *record) {
-  (void)gap_summary_print_note(policy, record);
-  if (record->stand_ins != NULL && record->stand_ins->count > 0)
-    print_stand_ins(record->stand_ins);
-  for (int not_found = 0; not_found <= 1; not_found++) {
-    size_t count = 0;
-    print_gaps(policy, record, not_found, false, &count);
-    print_gaps(policy, record, not_found, true, &count);
-    if (count > SUMMARY_LINES_MAX)
-      fprintf(stderr, "  and %zu more; Get-SimulatedGap and 'show gaps' list them all\n",
-              count - SUMMARY_LINES_MAX);
+  struct text summary = {0};
+  gap_summary_write(policy, record, &summary);
+  print_and_free(&summary);
+}
+
+void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_record *record,
+                              struct text *lines) {
+  struct gap room;
+  const struct gap *gap = NULL;
+  for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++)
+    if (gap_policy_fails_entry(policy, gap))
+      text_format(lines, "The %s %s is not allowed.\n", gap->kind, gap->name);
+  for (size_t i = 0; record->errors != NULL && i < record->errors->count; i++) {
+    gap = &record->errors->gaps[i];
+    if (gap_policy_fails_entry(policy, gap))
+      text_format(lines, "The %s at %s is not allowed.\n", gap->kind, gap->place);
   }
-  if (fails_for_errors(policy, record))
-    print_errors(record->errors);
-  if (failing_gap(policy, record, &(struct gap){.count = 0}) == NULL)
-    return;
-  fputs(
-      "wsfcsim: strict mode fails the run; these options, or their patterns in " GAP_ALLOW_VARIABLE
-      ", would accept the gaps:\n",
-      stderr);
-  print_options(policy, record);
+}
+
+/* --- a client of a server --- */
+
+static bool has_value(const char *variable, const char *value) {
+  const char *found = environment_value(variable);
+  return found != NULL && strcmp(found, value) == 0;
+}
+
+/* A Windows program under Wine reaches the same server over TCP. */
+bool gap_server_judges(void) {
+  const char *server = environment_value("WSFCSIM_SERVER");
+  return server != NULL && environment_value(GAP_SERVER_VARIABLE) != NULL &&
+         (has_value(GAP_SERVER_VARIABLE, server) || has_value("WSFCSIM_TCP", server));
 }
 
 /* The PowerShell modules open their cluster at their import, where they show no warning. */
-static void warn_of_set_up(const struct gap_record *errors) {
-  for (const struct gap *line = errors->gaps; line < errors->gaps + errors->count; line++)
-    if (strcmp(line->kind, GAP_FAILED_SET_UP) == 0)
-      fprintf(stderr, "wsfcsim: warning: this line of the set-up has failed: %s\n", line->place);
+static void warn_of_set_up(const struct gap_policy *policy, const struct gap_record *errors,
+                           struct text *out) {
+  for (size_t i = 0; errors != NULL && i < errors->count; i++) {
+    const struct gap *line = &errors->gaps[i];
+    if (strcmp(line->kind, GAP_FAILED_SET_UP) == 0 && !gap_policy_fails_entry(policy, line))
+      text_format(out, "wsfcsim: warning: this line of the set-up has failed: %s\n", line->place);
+  }
+}
+
+static void explain_below_server(const struct gap_policy *policy, const struct gap_record *record,
+                                 struct text *out) {
+  struct gap room;
+  const struct gap *gap = NULL;
+  if (environment_value(GAP_NOTE_VARIABLE) == NULL)
+    add_note(policy, record, out);
+  explain_errors(policy, record->errors, out);
+  for (size_t i = 0; (gap = gap_record_at(record, i, &room)) != NULL; i++)
+    if (gap_policy_fails_entry(policy, gap)) {
+      text_format(out, "wsfcsim: strict mode fails this program, which used the %s %s\n", gap->kind,
+                  gap->name);
+      return;
+    }
 }
 
 void gap_summary_print_as_client(const struct gap_policy *policy, const struct gap_record *record) {
-  const char *server = environment_value("WSFCSIM_SERVER"),
-             *reporter = environment_value(GAP_SERVER_VARIABLE);
-  struct gap room;
-  const struct gap *gap = failing_gap(policy, record, &room);
-  if (server == NULL || reporter == NULL || strcmp(server, reporter) != 0) {
-    if (!policy->strict && record->errors != NULL)
-      warn_of_set_up(record->errors);
-    gap_summary_print(policy, record);
-    return;
+  struct text summary = {0};
+  if (gap_server_judges()) {
+    explain_below_server(policy, record, &summary);
+  } else {
+    warn_of_set_up(policy, record->errors, &summary);
+    gap_summary_write(policy, record, &summary);
   }
-  if (environment_value(GAP_NOTE_VARIABLE) == NULL)
-    (void)gap_summary_print_note(policy, record);
-  if (fails_for_errors(policy, record))
-    print_errors(record->errors);
-  if (gap != NULL)
-    fprintf(stderr, "wsfcsim: strict mode fails this program, which used the %s %s\n", gap->kind,
-            gap->name);
+  print_and_free(&summary);
 }
 
 bool gap_file_read(const char *path, struct gap_record *record) {

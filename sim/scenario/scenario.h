@@ -3,6 +3,7 @@
 /* Running scenarios: the language's outer side. */
 #include "sim/scenario/cmdlets/parameter_table.h"
 #include "sim/scenario/commands/command_table.h"
+#include "sim/scenario/language/gap_record.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/scenario_options.h"
 
@@ -28,6 +29,8 @@ struct scenario_result {
   bool *failed;        /* for each command: it is a `check` or `await` that does not hold */
   struct text notes;   /* lines about what is no difference, but may not be what the author meant */
   bool *invalid;       /* for each command: another release saved it, and its output is the error */
+  struct gap_record
+      gaps; /* with the lines that met them, and the refused lines of included files */
 };
 
 /* Runs a file from its first command, or from where the database says. */

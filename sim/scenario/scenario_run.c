@@ -8,6 +8,7 @@
 #include "sim/scenario/real_cluster/real_run.h"
 #include "sim/scenario/run_notes.h"
 #include "sim/scenario/scenario.h"
+#include "sim/scenario/set_up.h"
 #include "sim/scenario/swallowed_commands.h"
 #include "sim/scenario/unrecorded_output.h"
 #include <stdio.h>
@@ -135,6 +136,34 @@ static bool is_unrecorded(const struct scenario *scenario, const struct scenario
          !is_as_expected(scenario, command);
 }
 
+/* The scenario's own record has no places, because `show gaps` must not depend on a file's name. */
+static void place_gaps(const struct scenario *scenario, const char *path,
+                       const struct scenario_command *command, struct gap_record *placed) {
+  char place[GAP_TEXT_ROOM];
+  if (scenario->gaps.count < placed->count)
+    gap_record_read(placed, GAP_LINE_CLEAR);
+  for (size_t i = placed->count; i < scenario->gaps.count; i++) {
+    snprintf(place, sizeof place, "%s:%zu", command->path != NULL ? command->path : path,
+             command->line);
+    gap_record_add(placed, scenario->gaps.gaps[i].kind, scenario->gaps.gaps[i].name, place, 0);
+  }
+  if ((scenario->refused || scenario->error_status != WIN32_SUCCESS) &&
+      scenario->options->elsewhere == NULL && !scenario_output_is_compared(command)) {
+    struct text refusal = {0};
+    set_up_judge_line(scenario, command, &(struct set_up_report){.record = &refusal});
+    gap_record_read(placed, text_get(&refusal));
+    text_free(&refusal);
+  }
+}
+
+static void count_gaps(const struct gap_record *met, struct gap_record *placed) {
+  struct gap room;
+  const struct gap *gap = NULL;
+  for (size_t i = 0; (gap = gap_record_at(met, i, &room)) != NULL; i++)
+    gap_record_add(placed, gap->kind, gap->name, NULL, gap->count);
+  placed->has_migration_code = met->has_migration_code;
+}
+
 /* One command with its bookkeeping; false when the run ends here. */
 static bool run_command(struct scenario *scenario, const char *path,
                         const struct scenario_file *file, size_t i, const struct real_run *real,
@@ -220,6 +249,7 @@ static bool run_commands(struct scenario *scenario, const char *path,
     ok = run_command(scenario, path, file, i, real, result);
     if (ok && result->outputs[i] != NULL) {
       run_notes_after_command(&notes, scenario, &file->commands[i]);
+      place_gaps(scenario, path, &file->commands[i], &result->gaps);
       unrecorded += is_unrecorded(scenario, &file->commands[i]);
     }
     lacks_witness = lacks_witness || (scenario->world != NULL &&
@@ -231,6 +261,7 @@ static bool run_commands(struct scenario *scenario, const char *path,
       break;
     }
   }
+  count_gaps(&scenario->gaps, &result->gaps);
   run_notes_end(&notes, ok ? scenario->world : NULL);
   if (ok && unrecorded > 0 && unrecorded == result->differences)
     text_format(&result->report, "%s: %s\n", path, UNRECORDED_OUTPUT_ADVICE);
@@ -336,6 +367,7 @@ void scenario_result_free(struct scenario_result *result) {
   free(result->outputs);
   free(result->failed);
   free(result->invalid);
+  gap_record_clear(&result->gaps);
   text_free(&result->notes);
   text_free(&result->report);
   text_free(&result->changes);

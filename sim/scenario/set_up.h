@@ -9,7 +9,7 @@ struct set_up_report {
   const char *path;   /* of the scenario; if NULL, a line is named by its text */
   const char *prefix; /* of each warning */
   struct text *warnings;
-  struct text *record; /* lines of gap_record.h, which fail strict mode */
+  struct text *record; /* lines of gap_record.h, which fail the run */
 };
 
 /* Runs a command of scenario->file, after all earlier ones. Returns false if it is invalid,

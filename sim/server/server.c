@@ -57,6 +57,24 @@ const struct gap_record *server_gaps(const struct server *server) {
   return &server->gaps;
 }
 
+bool server_has_lab(const struct server *server) {
+  return server_attempt(server) != NULL;
+}
+
+static void record_gaps_of_answer(struct server *server, const struct server_receiver *receiver,
+                                  const struct text *gaps) {
+  struct gap_record met = {.gaps = NULL};
+  struct text lines = {0};
+  gap_record_read(&met, text_get(gaps));
+  if (receiver->judges_gaps)
+    gap_record_excuse(&met);
+  gap_record_write(&met, &lines);
+  server->gaps.unlisted += lines.failed;
+  gap_record_read(&server->gaps, text_get(&lines));
+  text_free(&lines);
+  gap_record_clear(&met);
+}
+
 uint32_t server_warnings(struct server *server) {
   return quorum_lacks_witness(world_cluster(server_world(server))) ? ANSWER_NO_WITNESS : 0;
 }
@@ -70,8 +88,8 @@ void server_answer(struct server *server, struct server_receiver *receiver,
     answer->time = world_now(server->world);
     answer->loads = server->loads;
     answer->flags = server_warnings(server);
-    if (!receiver->reports_gaps)
-      gap_record_read(&server->gaps, text_get(&answer->line.typed.gaps));
+    if (!receiver->reports_gaps && answer->line.typed.gaps.used > 0)
+      record_gaps_of_answer(server, receiver, &answer->line.typed.gaps);
     if (dll_hold_answer(server, receiver, answer, NULL))
       return;
     receiver->on_answer(receiver->context, answer);
@@ -251,6 +269,7 @@ void server_request(struct server *server, struct server_client *client, enum re
   struct remote_answer answer = {.line.ok = true};
   assert(receiver->wait == NULL);
   receiver->reports_gaps = (flags & REQUEST_PROGRAM) != 0;
+  receiver->judges_gaps = (flags & REQUEST_SCRIPT) != 0;
   server_tell_owner(server, client, kind == REQUEST_LINE ? text : "");
   if (kind == REQUEST_LINE && (flags & REQUEST_OF_MODULES) == 0)
     course_note_line(server->world, text);

@@ -116,6 +116,9 @@ uint64_t server_first_own_notice(const struct server *server);
 /* The gaps that all clients have met.  Loading, restoring and undoing leave them as they are. */
 const struct gap_record *server_gaps(const struct server *server);
 
+/* Whether the cluster is that of a lab. */
+bool server_has_lab(const struct server *server);
+
 /* NULL if no lab is running.  It is ready to be graded until the next call of the server. */
 struct lab_attempt *server_lab(struct server *server);
 
@@ -141,6 +144,7 @@ struct server_receiver {
   void (*on_progress)(void *context, const char *progress);
   struct server_wait *wait; /* set by the server while the request waits */
   bool reports_gaps; /* set by the server: libclusapi sends the gaps of its lines, with places */
+  bool judges_gaps;  /* set by the server: `wsfcsim run` judges the gaps of each of its files */
   /* Set by the server for each request; see dll_hold_answer() */
   struct server_client *client;
   uint64_t records_if_busy;

@@ -11,9 +11,8 @@ static const char introduction[] =
     "Generated from `sim/requests/differences.def` by `tests/differences/page_test.c`.\n\n"
     "This page lists where wsfcsim is known to behave differently from Windows. The differences in "
     "the first three tables are\n"
-    "recorded as [gaps](../gaps.md) of the kind `behaviour`, in every interface. `--strict` fails "
-    "a run "
-    "that meets one,\n"
+    "recorded as [gaps](../gaps.md) of the kind `behaviour`, in every interface. A run that meets "
+    "one fails,\n"
     "unless `--allow-gap 'behaviour *'` or a narrower pattern accepts it. The "
     "[fidelity pages](../fidelity.md) have the\n"
     "details, and the choices that were made where the behaviour of Windows is not known.\n\n"
@@ -21,8 +20,9 @@ static const char introduction[] =
     "These are checked, stored and reported, but change nothing in the simulation. Giving one a "
     "new "
     "value is a gap.\n"
-    "Writing the value that it has, or its default, is not.\n\n"
-    "| on Windows it | name of the gap |\n|---|---|";
+    "Writing the value that it has, or its default, is not. If nothing that wsfcsim reports would "
+    "depend on a setting,\nits gap fails a run only with `--strict`.\n\n"
+    "| on Windows it | fails a run | name of the gap |\n|---|---|---|";
 
 static void add_name(struct text *page, enum difference difference, uint32_t least, uint32_t most) {
   char buffer[DIFFERENCE_NAME_SIZE];
@@ -40,7 +40,8 @@ static void write_stored(struct text *page) {
     enum difference difference;
     uint32_t least, most;
   } rows[] = {
-#define STORED(effect)          {effect, DIFFERENCE_COUNT, 0, 0},
+#define STORED(effect)          {effect " | yes", DIFFERENCE_COUNT, 0, 0},
+#define HARMLESS(effect)        {effect " | with `--strict`", DIFFERENCE_COUNT, 0, 0},
 #define PROPERTY(id)            {NULL, DIFFERENCE_PROPERTY_##id, 0, 0},
 #define VALUES(id, least, most) {NULL, DIFFERENCE_PROPERTY_##id, least, most},
 #define SETTING(id)             {NULL, DIFFERENCE_SETTING_##id, 0, 0},

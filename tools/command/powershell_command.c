@@ -6,6 +6,7 @@
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
+#include "tools/command/common/prompt_session.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/wsl_guard.h"
 #include "tools/command/remote/bubblewrap.h"
@@ -137,7 +138,7 @@ static int run_and_report(const struct powershell_options *options, char **comma
                : confinement == CONFINEMENT_NONE
                    ? run_session(command)
                    : sandbox_session_run("powershell", confinement, command, &changes);
-  if (!gap_file_read(path, &record) && gap_options_policy(&options->gaps).strict &&
+  if (!gap_file_read(path, &record) && gap_options_policy(&options->gaps).rule != GAPS_ARE_LISTED &&
       status == EXIT_AS_EXPECTED)
     status = complain(
         "powershell: the record of gaps, %s, can no longer be read; its disk may be full", path);
@@ -206,6 +207,7 @@ static int powershell_command(const struct command_line *line) {
   struct string_list words = {0};
   add_pwsh(&words, modules, line->operands + own, line->operand_count - own);
   char **command = string_list_vector(&words);
+  options.gaps.only_lists = command != NULL && command_is_prompt(command);
   result = command != NULL ? start_session(&options, command) : complain("out of memory");
   free(command);
   string_list_free(&words);
@@ -222,7 +224,8 @@ const struct subcommand powershell_subcommand = {
                    "sandbox, which has no network. At its end, new files and appended text are "
                    "kept, but none of your files is removed or overwritten.",
     .groups = {{"Options", powershell_option_table, 0},
-               {NULL, gap_option_table, offsetof(struct powershell_options, gaps)}},
+               {NULL, gap_option_table, offsetof(struct powershell_options, gaps)},
+               {NULL, stand_in_option_table, offsetof(struct powershell_options, gaps)}},
     .examples = {{"powershell", "Starts a session on the default cluster."},
                  {"powershell studies/sixteen-hosts.scn -- -File report.ps1",
                   "Runs a script on a cluster of 16 hosts."}},

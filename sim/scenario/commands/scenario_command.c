@@ -627,3 +627,11 @@ enum line_effect scenario_line_effect(const char *line) {
   }
   return effect;
 }
+
+bool scenario_line_asserts(const char *line) {
+  struct words words;
+  const char *command = scenario_line_command(line);
+  return words_begin(command, "check", &words) ||
+         (words_begin(command, "await", &words) && !words_is(&words, 1, "quiet") &&
+          !words_is(&words, 1, "settled") && !words_is(&words, 1, "repaired"));
+}

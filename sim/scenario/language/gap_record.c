@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+static const char excused_prefix[] = "excused ";
+
 static uint64_t sum(uint64_t a, uint64_t b) {
   return a > UINT64_MAX - b ? UINT64_MAX : a + b;
 }
@@ -42,6 +44,7 @@ static void add_entry(struct gap_record *record, const struct gap *gap) {
     if (!same_text(known->name, gap->name) || !same_text(known->kind, gap->kind))
       continue;
     known->count = sum(known->count, gap->count);
+    known->excused = sum(known->excused, gap->excused);
     if (known->place[0] == '\0')
       memcpy(known->place, gap->place, sizeof known->place);
     return;
@@ -80,6 +83,13 @@ void gap_record_add(struct gap_record *record, const char *kind, const char *nam
   add(record, &gap);
 }
 
+void gap_record_excuse(struct gap_record *record) {
+  struct gap_record *parts[] = {record, record->errors};
+  for (size_t part = 0; part < sizeof parts / sizeof parts[0]; part++)
+    for (size_t i = 0; parts[part] != NULL && i < parts[part]->count; i++)
+      parts[part]->gaps[i].excused = parts[part]->gaps[i].count;
+}
+
 const struct gap *gap_record_at(const struct gap_record *record, size_t index, struct gap *room) {
   if (index < record->count)
     return &record->gaps[index];
@@ -100,14 +110,23 @@ void gap_record_clear(struct gap_record *record) {
   *record = (struct gap_record){.gaps = NULL};
 }
 
+static void write_uses(const char *prefix, uint64_t count, const struct gap *gap,
+                       struct text *lines) {
+  if (count > 0)
+    text_format(lines, "%s%" PRIu64 "\t%s\t%s\t%s\n", prefix, count, gap->kind, gap->name,
+                gap->place);
+}
+
 void gap_record_write(const struct gap_record *record, struct text *lines) {
   struct gap room;
   const struct gap *gap = NULL;
   const struct gap_record *parts[] = {record, record->stand_ins, record->errors};
   for (size_t part = 0; part < sizeof parts / sizeof parts[0]; part++)
     for (size_t i = 0; parts[part] != NULL && (gap = gap_record_at(parts[part], i, &room)) != NULL;
-         i++)
-      text_format(lines, "%" PRIu64 "\t%s\t%s\t%s\n", gap->count, gap->kind, gap->name, gap->place);
+         i++) {
+      write_uses("", gap->count - gap->excused, gap, lines);
+      write_uses(excused_prefix, gap->excused, gap, lines);
+    }
   if (record->has_migration_code)
     text_add(lines, GAP_LINE_MIGRATION_CODE);
 }
@@ -122,10 +141,13 @@ static const char *read_field(const char *at, char *field, size_t room) {
 }
 
 static bool read_gap(const char *line, struct gap *gap) {
+  bool is_excused = strncmp(line, excused_prefix, strlen(excused_prefix)) == 0;
+  line += is_excused ? strlen(excused_prefix) : 0;
   if (*line < '1' || *line > '9')
     return false;
   char *end = NULL;
   gap->count = strtoull(line, &end, 10);
+  gap->excused = is_excused ? gap->count : 0;
   const char *at = read_field(end, gap->kind, sizeof gap->kind);
   at = read_field(at, gap->name, sizeof gap->name);
   at = read_field(at, gap->place, sizeof gap->place);

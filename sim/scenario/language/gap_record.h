@@ -13,6 +13,7 @@ struct gap {
   char name[GAP_TEXT_ROOM];  /* Get-VMVideo */
   char place[GAP_TEXT_ROOM]; /* where it was first met, as FILE:LINE; may be empty */
   uint64_t count;
+  uint64_t excused; /* of these uses, those that the program itself allowed, or only lists */
 };
 
 /* Entries of these kinds are no gaps. They say that a stand-in was defined, or was used. */
@@ -41,6 +42,9 @@ struct gap_record {
 void gap_record_add(struct gap_record *record, const char *kind, const char *name,
                     const char *place, uint64_t count);
 
+/* Excuses every use so far, so that a judge further out does not fail for it. */
+void gap_record_excuse(struct gap_record *record);
+
 /* Returns a gap, and after the last one NULL. Unlisted uses appear as one more gap, in `room`. */
 const struct gap *gap_record_at(const struct gap_record *record, size_t index, struct gap *room);
 
@@ -48,8 +52,8 @@ const struct gap *gap_record_at(const struct gap_record *record, size_t index, s
 void gap_record_clear(struct gap_record *record);
 
 /* Between processes a record travels as lines: a count, a kind, a name and a place, separated by
- * tabs. The line GAP_LINE_CLEAR erases the gaps before it, and GAP_LINE_MIGRATION_CODE sets
- * has_migration_code. */
+ * tabs. Uses that are excused have a line of their own, which begins with "excused ". The line
+ * GAP_LINE_CLEAR erases the gaps before it, and GAP_LINE_MIGRATION_CODE sets has_migration_code. */
 #define GAP_LINE_CLEAR          "clear\n"
 #define GAP_LINE_MIGRATION_CODE "migration code\n"
 void gap_record_write(const struct gap_record *record, struct text *lines);

@@ -1,8 +1,11 @@
 #include "tools/command/common/backend_option.h"
 #include "sim/remote/remote_clusapi.h"
 #include "sim/remote/remote_connection.h"
+#include "sim/scenario/gap_policy.h"
+#include "sim/text/environment.h"
 #include "tools/command/subcommands.h"
 #include <string.h>
+#include <uv.h>
 
 static bool read_kind(const struct command_option *option, const char *text, void *field) {
   return (strcmp(text, "sim") == 0 || strcmp(text, "win32") == 0) &&
@@ -43,6 +46,9 @@ static int name_cluster(struct backend_option *option, const char *who) {
 
 int backend_option_open(struct backend_option *option, const char *who) {
   char error[512];
+  /* The library may be the simulator's, which would judge this tool as a test when it ends. */
+  if (environment_value(GAP_STRICT_VARIABLE) == NULL)
+    (void)uv_os_setenv(GAP_STRICT_VARIABLE, "0");
   if (!win32_backend_open(option->library, &option->backend, error, sizeof error))
     return complain("%s: %s", who, error);
   return name_cluster(option, who);

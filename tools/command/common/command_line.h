@@ -14,7 +14,7 @@ struct option_group {
   size_t base;                          /* offset of the structure in the subcommand's settings */
 };
 
-enum { USAGES_MAX = 5, OPTION_GROUPS_MAX = 5, EXAMPLE_COUNT = 2 };
+enum { USAGES_MAX = 5, OPTION_GROUPS_MAX = 6, EXAMPLE_COUNT = 2 };
 
 struct subcommand {
   const char *name;

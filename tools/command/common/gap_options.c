@@ -12,15 +12,16 @@ static bool add_pattern(const struct command_option *option, const char *text, v
 }
 
 const struct command_option gap_option_table[] = {
-    {"--strict", OPTION_FLAG(struct gap_options, strict),
-     .help =
-         "Exits with 1 instead of 0 if anything was used that is not modelled, if a line of the "
-         "set-up has failed, or if an error of Invoke-Wsfcsim, Start-SimulatedCluster or "
-         "Step-SimulatedTime was displayed."},
     {"--allow-gap", "PATTERN", add_pattern, OPTION_FIELD(struct gap_options, allowed, struct text),
      .expected = "the name of a gap, which may contain * and ?",
-     .help = "Accepts these gaps in strict mode, and in the verdicts of a rehearsal. The option "
-             "can be repeated."},
+     .help = "Accepts these gaps. A gap is something that is not modelled, and a test that meets "
+             "one fails. The option can be repeated."},
+    {"--strict", OPTION_FLAG(struct gap_options, strict),
+     .help = "Also fails for a stored setting on which no result depends, such as a VLAN, and "
+             "for the gaps of a session at a prompt or a lab."},
+    {0}};
+
+const struct command_option stand_in_option_table[] = {
     {"--stand-ins", OPTION_NONEMPTY_TEXT("FILE", struct gap_options, stand_ins),
      .expected = "a file",
      .help = "Runs this PowerShell file at the start of every runspace, to fill gaps."},
@@ -35,6 +36,9 @@ struct gap_policy gap_options_policy(const struct gap_options *options) {
                     environment_value(GAP_ALLOW_VARIABLE));
   policy.prints_note = policy.prints_note || options->prints_note;
   policy.not_found = options->not_found;
+  policy.has_options = true;
+  if (options->only_lists || (options->is_client && gap_server_judges()))
+    gap_policy_only_list(&policy);
   return policy;
 }
 

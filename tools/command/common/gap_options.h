@@ -9,6 +9,7 @@ struct gap_options {
   bool strict;
   bool is_client;      /* set by the subcommand: its gaps also go to a server, if there is one */
   bool prints_note;    /* set by the subcommand: also without strict mode (see struct gap_policy) */
+  bool only_lists;     /* set by the subcommand: the session is no test, unless it is strict */
   struct text allowed; /* each pattern, followed by a semicolon */
   const char *stand_ins, *stand_ins_to_write;
   char stand_ins_path[FILE_PATH_SIZE]; /* of the option or the variable, in full; may be empty */
@@ -17,9 +18,9 @@ struct gap_options {
   struct text *failures;               /* receives those of gap_policy_list_failures() */
 };
 
-extern const struct command_option gap_option_table[];
+extern const struct command_option gap_option_table[], stand_in_option_table[];
 
-/* Adds the patterns to the environment, so that a child in strict mode accepts them too, and frees
+/* Adds the patterns to the environment, so that a child accepts them too, and frees
  * them. Checks the files of stand-ins, and exports the one to run. Returns an exit code. */
 int gap_options_export(struct gap_options *options);
 

@@ -187,6 +187,7 @@ const struct subcommand rehearse_subcommand = {
         "a network, and none of its files is kept.",
     .groups = {{"Options", rehearse_option_table, 0},
                {NULL, gap_option_table, offsetof(struct rehearse_settings, gaps)},
+               {NULL, stand_in_option_table, offsetof(struct rehearse_settings, gaps)},
                {"The built-in cluster", built_in_option_table, 0},
                {"Inventory files", estate_option_table,
                 offsetof(struct rehearse_settings, asked.estate)}},

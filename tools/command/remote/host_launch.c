@@ -80,7 +80,7 @@ static bool find_places(struct places *places) {
   return find_user_modules(&places->user_modules) && stand_in_file_find(NULL, places->stand_ins);
 }
 
-/* Strict mode is not passed on: the server judges the gaps, so a client's output has none. */
+/* The policy on gaps is not passed on: the server judges them, so a task's output has none. */
 static void add_session(const struct remote_host *host, const struct places *places,
                         const char *path, struct string_list *environment) {
   static const char *const passed[] = {"TZ", "WSFCSIM_SKIP_SLEEP", "WSFCSIM_STAND_INS_TIMEOUT",
@@ -127,6 +127,8 @@ static void prepare_unconfined(const struct remote_host *host, const struct plac
                                        "WSFCSIM_ASSEMBLY",
                                        SANDBOX_VARIABLE, /* so that no keeper outside is shared */
                                        NULL};
+  add_formatted(&launch->environment, GAP_SERVER_VARIABLE "=%s",
+                session_variable("WSFCSIM_SERVER"));
   if (wsl_guard_export(WSL_GUARD_MANAGEMENT) != 0)
     launch->environment.items.failed = true;
   pass_variables(&launch->environment, passed);
@@ -178,7 +180,8 @@ static bool prepare_sandbox(const struct remote_host *host, const struct places 
   for (const char *one = NULL; (one = string_list_next(&pwsh.variables, one)) != NULL;)
     string_list_add(&launch->environment, one);
   ADD_WORDS(&launch->environment, "HOME=/tmp", "XDG_CACHE_HOME=" SANDBOX_CACHE,
-            "WSFCSIM_SERVER=" SANDBOX_SOCKET, SESSION_CONFINED_VARIABLE "=1");
+            "WSFCSIM_SERVER=" SANDBOX_SOCKET, GAP_SERVER_VARIABLE "=" SANDBOX_SOCKET,
+            SESSION_CONFINED_VARIABLE "=1");
   snprintf(search_path, sizeof search_path, "%s/programs/sandbox:/usr/bin:/bin", places->modules);
   add_session(host, places, search_path, &launch->environment);
   pwsh_installation_free(&pwsh);

@@ -1,12 +1,10 @@
 /* wsfcsim run: scenarios, one after another. */
 #include "sim/backends/interruption.h"
 #include "sim/scenario/commands/scenario_command.h"
-#include "sim/scenario/gap_summary.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/real_cluster/name_map.h"
 #include "sim/scenario/real_cluster/real_run.h"
 #include "sim/scenario/scenario.h"
-#include "sim/text/environment.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/terminal_safety.h"
 #include "sim/text/used_files.h"
@@ -22,6 +20,7 @@
 #include "tools/command/run/known_differences.h"
 #include "tools/command/run/report.h"
 #include "tools/command/run/rewrite.h"
+#include "tools/command/run/run_gaps.h"
 #include "tools/command/run/timeline.h"
 #include "tools/command/subcommands.h"
 #include <inttypes.h>
@@ -43,6 +42,7 @@ struct run {
   bool explain, show, rewrite, connect, tap, digests;
   const char *junit; /* a file; NULL: none */
   struct report report;
+  struct run_gaps gaps;
   size_t files, commands, differences, unusable;
   uint64_t began_ns; /* wall time */
   /* Elsewhere than in a simulation of our own. */
@@ -296,16 +296,6 @@ static bool keep(struct run *run, const char *path, enum scenario_end end, const
   return true;
 }
 
-/* Strict mode fails no scenario that runs here, but it gives its note, once for all files. */
-static bool execute_with_note(void *context, struct scenario *scenario, const char *line) {
-  static bool has_printed;
-  const struct gap_policy policy = {.prints_note = !has_printed};
-  (void)context;
-  bool ok = scenario_execute(scenario, line);
-  has_printed = gap_summary_print_note(&policy, &scenario->gaps) || has_printed;
-  return ok;
-}
-
 static struct scenario_result play(struct run *run, const char *path,
                                    const struct scenario_file *file) {
   if ((run->show || run->explain) && run->paths.count > 1)
@@ -315,9 +305,8 @@ static struct scenario_result play(struct run *run, const char *path,
     run->options.on_command = timeline_command;
     run->options.on_output = timeline_output;
   }
-  if (run->options.elsewhere == NULL &&
-      gap_policy_of(environment_value(GAP_STRICT_VARIABLE), NULL).strict)
-    run->options.execute = execute_with_note; /* --explain and --connect have their own */
+  if (run->options.elsewhere != NULL)
+    run_gaps_tell_library(&run->gaps, file);
   return (run->explain   ? explained_run
           : run->connect ? connected_run
                          : scenario_run)(path, file, &run->options);
@@ -375,6 +364,8 @@ static int run_file(struct run *run, const char *path) {
                  " s, digest %016" PRIx64 "\n",
                  path, result.commands, result.differences, result.differences == 1 ? "" : "s",
                  result.now / 1000000, result.now % 1000000, result.digest);
+  if (run_gaps_judge(&run->gaps, path, &file, &run->options, &result) && end == EXIT_AS_EXPECTED)
+    end = EXIT_DIFFERENCE;
   if (result.not_restored) /* an error for a CI system, whatever the outputs were */
     text_format(&result.report, "%s: the cluster was not completely restored\n", path);
   enum scenario_end kept = result.not_restored              ? SCENARIO_UNUSABLE
@@ -441,6 +432,14 @@ static void sum_up_elsewhere(const struct run *run) {
   printf(", %.1f s\n", seconds_since(run->began_ns));
 }
 
+static void sum_up_simulated(const struct run *run) {
+  printf("%s%zu scenarios, %zu commands, %zu difference%s", run->tap ? "# " : "", run->files,
+         run->commands, run->differences, run->differences == 1 ? "" : "s");
+  if (run->gaps.failed_files > 0)
+    printf(", %zu failed for gaps", run->gaps.failed_files);
+  printf("%s, %.1f s\n", run->unusable > 0 ? ", some unusable" : "", seconds_since(run->began_ns));
+}
+
 /* Loads ClusAPI where the scenarios are to go there, and reads what is known to differ. */
 static int open_backend(struct run *run) {
   char error[ERROR_ROOM];
@@ -486,10 +485,7 @@ static int run_all(struct run *run) {
   if (run->options.elsewhere != NULL && end != EXIT_STOPPED)
     sum_up_elsewhere(run);
   else if (run->paths.count > 1 && end != EXIT_STOPPED)
-    print_format(stdout, "%s%zu scenarios, %zu commands, %zu difference%s%s, %.1f s\n",
-                 run->tap ? "# " : "", run->files, run->commands, run->differences,
-                 run->differences == 1 ? "" : "s", run->unusable > 0 ? ", some unusable" : "",
-                 seconds_since(run->began_ns));
+    sum_up_simulated(run);
   if (run->junit != NULL && !report_write_junit(&run->report, run->junit, error))
     return complain("run: --junit: %s", error);
   if (end == EXIT_AS_EXPECTED && run->not_run == run->paths.count) {
@@ -508,6 +504,8 @@ static bool withdraw_run_report(const struct command_line *line, const char *pat
 static int run_command(const struct command_line *line) {
   struct run run = {0};
   int result = command_line_store(line, &run);
+  if (run_gaps_begin(&run.gaps) != EXIT_AS_EXPECTED)
+    result = EXIT_UNUSABLE;
   run.options.allow_changes = run.options.allow_changes || run.options.allow_destructive != NULL;
   if (result == EXIT_AS_EXPECTED)
     result = option_check_database("run", run.options.database);
@@ -524,6 +522,7 @@ static int run_command(const struct command_line *line) {
   for (size_t i = 0; i < run.paths.count; i++)
     free(run.paths.items[i]);
   free(run.paths.items);
+  run_gaps_end(&run.gaps);
   string_list_free(&run.map);
   name_map_free(&run.names);
   report_free(&run.report);
@@ -537,11 +536,13 @@ const struct subcommand run_subcommand = {
     .usages = {"FILE|FOLDER... [OPTIONS]"},
     .description =
         "Runs scenarios and compares their output with the expected output. A folder stands for "
-        "every *.scn file below it. The exit code is 1 if any output differs, and 2 if an input "
+        "every *.scn file below it. The exit code is 1 if any output differs, or if a file with a "
+        "check meets a gap. It is 2 if an input "
         "cannot be used. On a real cluster it is also 2 if no scenario could run, and 3 if "
         "--restore "
         "left a change. 'wsfcsim help language' lists the commands of a scenario.",
     .groups = {{"Options", option_table, 0},
+               {NULL, gap_option_table, offsetof(struct run, gaps.options)},
                {"Database and time", simulation_option_table, offsetof(struct run, options)},
                {NULL, database_option_table, 0},
                {"Real cluster", backend_option_table, offsetof(struct run, backend)},

@@ -10,6 +10,7 @@
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
+#include "tools/command/common/prompt_session.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/lab/lab_page.h"
 #include "tools/command/remote/host_session.h"
@@ -33,6 +34,7 @@ struct serve {
   struct server_clock clock;
   bool explain;
   bool is_for_session; /* see serve_database_to_session() */
+  bool clients_judge;  /* they are tests of their own, which a person starts from a shell */
   struct confinement_options confinement;
   struct sockaddr_storage listen, http; /* the family is 0 without the option */
   char http_name[SERVE_ADDRESS_SIZE];
@@ -280,7 +282,8 @@ static int open_listeners(struct serve *serve) {
   if (serve->database != NULL && file_resolve(serve->database, database) == 0)
     export_variable(serve, SANDBOX_DATABASE_VARIABLE, database);
   /* These variables are not for the ready file. */
-  if (uv_os_setenv(GAP_SERVER_VARIABLE, address) != 0 || !export_to_command())
+  if ((!serve->clients_judge && uv_os_setenv(GAP_SERVER_VARIABLE, address) != 0) ||
+      !export_to_command())
     return complain("serve: out of memory");
   if (listeners->has_tcp)
     export_variable(serve, "WSFCSIM_TCP", name);
@@ -386,10 +389,14 @@ static int run_server(struct serve *serve, struct server *server, const char **c
 }
 
 static int serve_to_end(struct serve *serve, const char **command) {
+  serve->clients_judge = command_is_system_prompt((char *const *)command);
   struct server *server = prepare_serving(serve) == EXIT_AS_EXPECTED ? open_server(serve) : NULL;
   int result = server != NULL ? run_server(serve, server, command) : EXIT_UNUSABLE;
-  if (server != NULL)
+  if (server != NULL) {
+    serve->gaps.only_lists =
+        command[0] == NULL || command_is_prompt((char *const *)command) || server_has_lab(server);
     result = gap_options_conclude(&serve->gaps, server_gaps(server), result);
+  }
   server_close(server);
   host_folders_remove(&serve->host_folders);
   if (serve->journal != NULL && serve->journal != stdout && serve->journal != stderr)
@@ -442,6 +449,7 @@ const struct subcommand serve_subcommand = {
         "powershell'. Without a command the server runs until a signal arrives.",
     .groups = {{"Options", option_table, 0},
                {NULL, gap_option_table, offsetof(struct serve, gaps)},
+               {NULL, stand_in_option_table, offsetof(struct serve, gaps)},
                {"Connections", connection_option_table, 0},
                {"Resource DLLs", resource_host_option_table,
                 offsetof(struct serve, resource_hosts)}},

@@ -5,6 +5,7 @@
 #include "sim/requests/world.h"
 #include "sim/scenario/assertion_note.h"
 #include "sim/scenario/command_help.h"
+#include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/language/saved_lines.h"
@@ -65,6 +66,10 @@ struct session_answer shell_ask_server(struct shell *shell, enum remote_request 
   remote_answer_free(&shell->remote);
   remote_request(kind, flags, text, &shell->remote);
   assertion_note_print(text, &answer->typed.note);
+  shell->has_assertion = shell->has_assertion || scenario_line_asserts(text);
+  gap_record_read(&shell->served_gaps, gap_command_of(text) == GAP_COMMAND_CLEAR
+                                           ? GAP_LINE_CLEAR
+                                           : text_get(&answer->typed.gaps));
   return (struct session_answer){.ok = answer->ok,
                                  .output = text_get(&answer->output),
                                  .error = answer->ok ? NULL : answer->error,

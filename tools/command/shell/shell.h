@@ -22,15 +22,17 @@ struct shell {
   size_t line;                 /* of the input, from 1; for messages */
   size_t differences;          /* between what a scenario expects and what its commands printed */
   size_t failures;             /* lines of the input that are a false `check` or `await` */
-  const char *expected;        /* what a command that differs should have printed; NULL */
-  struct lab_session *lab;     /* NULL unless a lab is active in the session */
-  size_t lab_setup_count;      /* the lines of the transcript that came before the trainee's */
-  struct lab *started_lab;     /* the last one that this shell started, here or on a server */
-  struct submission earlier;   /* the unfinished work that was kept when `lab` started */
-  bool in_course;              /* `wsfcsim lab start` opened the shell */
-  bool progress_lost;          /* the user has been told so */
-  const char *trainee;         /* NULL: the user name */
-  const char *journal;         /* the file the session is kept in while it lasts; NULL: none */
+  bool has_assertion;          /* a line was a `check`, or an `await` of a value */
+  struct gap_record served_gaps; /* those of this shell's lines, if it is attached to a server */
+  const char *expected;          /* what a command that differs should have printed; NULL */
+  struct lab_session *lab;       /* NULL unless a lab is active in the session */
+  size_t lab_setup_count;        /* the lines of the transcript that came before the trainee's */
+  struct lab *started_lab;       /* the last one that this shell started, here or on a server */
+  struct submission earlier;     /* the unfinished work that was kept when `lab` started */
+  bool in_course;                /* `wsfcsim lab start` opened the shell */
+  bool progress_lost;            /* the user has been told so */
+  const char *trainee;           /* NULL: the user name */
+  const char *journal;           /* the file the session is kept in while it lasts; NULL: none */
 };
 
 /* A line of the shell's own; its words are checked by the handler.  False when it failed, and then

@@ -2,8 +2,10 @@
 #include "sim/remote/remote_connection.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/scenario_file.h"
+#include "sim/scenario/session_file.h"
 #include "sim/story/live_story.h"
 #include "sim/story/narrator.h"
+#include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/shell/line_editor.h"
@@ -26,6 +28,7 @@ struct shell_options {
   struct lab *lab; /* to begin with; it excludes `file` */
   const char *trainee;
   bool json, explain;
+  struct gap_options gaps;
 };
 
 /* --- options --- */
@@ -41,6 +44,8 @@ static const struct command_option option_table[] = {
 
 static int take_options(const struct command_line *line, struct shell_options *options) {
   int result = command_line_store(line, options);
+  if (gap_options_export(&options->gaps) != EXIT_AS_EXPECTED)
+    return EXIT_UNUSABLE;
   if (result != EXIT_AS_EXPECTED)
     return result;
   if (line->operand_count > 1)
@@ -228,6 +233,17 @@ static int prepare_story(struct shell *shell, struct scenario_options *options) 
   return EXIT_AS_EXPECTED;
 }
 
+/* Piped lines are judged as a file of 'wsfcsim run' is. A server with a command judges itself. */
+static int conclude_gaps(const struct shell *shell, struct gap_options gaps, int result) {
+  gaps.is_client = shell->session == NULL;
+  gaps.only_lists =
+      shell->terminal || shell->json || !shell->has_assertion || shell->started_lab != NULL;
+  (void)fflush(stdout);
+  return gap_options_conclude(
+      &gaps, gaps.is_client ? &shell->served_gaps : &session_scenario(shell->session)->gaps,
+      result);
+}
+
 static int run_shell(struct shell_options options) {
   char error[ERROR_ROOM];
   int result = EXIT_AS_EXPECTED;
@@ -251,7 +267,8 @@ static int run_shell(struct shell_options options) {
   else if (shell.session == NULL && !shell_execute(&shell, "", false).ok)
     result = complain("shell: %s", shell.remote.line.error);
   else
-    result = run_session(&shell, &options);
+    result = conclude_gaps(&shell, options.gaps, run_session(&shell, &options));
+  gap_record_clear(&shell.served_gaps);
   typed_text_close(shell.typed);
   shell_leave_lab(&shell);
   remote_answer_free(&shell.remote);
@@ -285,6 +302,7 @@ const struct subcommand shell_subcommand = {
         "WSFCSIM_SERVER is "
         "set, the shell uses the cluster of 'wsfcsim serve'.",
     .groups = {{"Options", option_table, 0},
+               {NULL, gap_option_table, offsetof(struct shell_options, gaps)},
                {NULL, simulation_option_table, offsetof(struct shell_options, scenario)}},
     .examples = {{"shell scenarios/start-here/live-migration.scn",
                   "Continues where the scenario ends."},

@@ -68,11 +68,13 @@ static void read_cluster(void *context, const char *line, struct world_line *ans
 }
 
 static void note_gap(void *context, const char *kind, const char *name) {
-  const struct shell *shell = ((struct typed_text *)context)->shell;
-  if (shell->session != NULL)
+  struct shell *shell = ((struct typed_text *)context)->shell;
+  if (shell->session != NULL) {
     session_note_gap(shell->session, kind, name);
-  else
-    remote_add_gap(kind, name);
+    return;
+  }
+  remote_add_gap(kind, name);
+  gap_record_add(&shell->served_gaps, kind, name, NULL, 1);
 }
 
 static void clear_screen(void *context) {

@@ -1,4 +1,4 @@
-// Records the errors of the simulator's own cmdlets that PowerShell displays. They fail strict mode, because the
+// Records the errors of the simulator's own cmdlets that PowerShell displays. They fail the run, because the
 // script went on without its cluster, its fault or its check. $Error alone also has those that it catches or hides.
 #nullable enable
 using System.Collections;

@@ -72,6 +72,7 @@ namespace Wsfcsim
             if (Library.IsRehearsal && kind is not ("behaviour" or "used stand-in" or "displayed error"))
                 ShownErrors.ExcuseLine(place);
             RealFolderGuard.NoteGap(kind, name);
+            SendPolicy(); // the script may have set a variable since
             WsfcsimNoteGap(Utf8(kind), Utf8(name), Utf8(place));
         }
 
@@ -91,10 +92,11 @@ namespace Wsfcsim
             {
                 return; // the first cmdlet reports that the library cannot be loaded
             }
+            SendPolicy();
             AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
             {
                 StrayPaths.FindWritten();
-                WsfcsimJudgeGapsBy(Variable("WSFCSIM_STRICT"), Variable("WSFCSIM_ALLOW_GAP"));
+                SendPolicy();
             };
             StrayPaths.Watch();
             MissingNames.Watch();
@@ -111,12 +113,18 @@ namespace Wsfcsim
 
         private static void WritePlace(IntPtr place, uint size)
         {
+            SendPolicy();
             byte[] text = Utf8(ScriptPlace.Current());
             if (text.Length <= size)
                 Marshal.Copy(text, 0, place, text.Length);
         }
 
-        private static byte[] Variable(string name) => Utf8(Environment.GetEnvironmentVariable(name) ?? "");
+        // A session at a prompt is no test, so it only lists its gaps.
+        private static void SendPolicy() =>
+            WsfcsimJudgeGapsBy(
+                Utf8(Environment.GetEnvironmentVariable("WSFCSIM_STRICT") ?? (ConsolePrompt.IsShown ? "0" : "")),
+                Utf8(Environment.GetEnvironmentVariable("WSFCSIM_ALLOW_GAP") ?? "")
+            );
 
         internal static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text.Replace('\0', '?') + "\0");
 

@@ -1,0 +1,75 @@
+#include "tools/command/run/run_gaps.h"
+#include "sim/labs/lab_description.h"
+#include "sim/scenario/commands/gap_commands.h"
+#include "sim/scenario/commands/scenario_command.h"
+#include "tools/command/common/terminal_text.h"
+#include "tools/command/subcommands.h"
+#include <stdio.h>
+#include <uv.h>
+
+int run_gaps_begin(struct run_gaps *gaps) {
+  int result = gap_options_export(&gaps->options);
+  gaps->policy = gap_options_policy(&gaps->options);
+  return result;
+}
+
+/* A file that asserts nothing only shows what happens, and a lab's checks are a trainee's goal. */
+static bool is_test(const struct scenario_file *file) {
+  for (size_t i = 0; i < file->count; i++)
+    if (scenario_line_asserts(file->commands[i].text))
+      return !lab_has_task(file);
+  return false;
+}
+
+static void set_rule_of_library(enum gap_rule rule) {
+  static const char *const values[] = {
+      [GAPS_ARE_LISTED] = "0", [GAPS_FAIL] = "", [GAPS_ARE_STRICT] = "1"};
+  (void)uv_os_setenv(GAP_STRICT_VARIABLE, values[rule]);
+}
+
+/* A real cluster leaves out `clear gaps`, so the library cannot erase them for the file. */
+void run_gaps_tell_library(const struct run_gaps *gaps, const struct scenario_file *file) {
+  struct gap_policy policy = gaps->policy;
+  if (!is_test(file) || gap_command_of(file->commands[file->count - 1].text) == GAP_COMMAND_CLEAR)
+    gap_policy_only_list(&policy);
+  set_rule_of_library(policy.rule);
+}
+
+void run_gaps_end(const struct run_gaps *gaps) {
+  set_rule_of_library(gaps->policy.rule);
+}
+
+/* No database keeps the record, so the gaps before an interruption are met once more in memory. */
+static void find_earlier_gaps(const char *path, const struct scenario_file *file,
+                              const struct scenario_options *options, struct gap_record *gaps) {
+  const struct scenario_options in_memory = {
+      .limits = options->limits, .seed_given = options->seed_given, .seed = options->seed};
+  struct scenario_result whole = scenario_run(path, file, &in_memory);
+  gap_record_clear(gaps);
+  *gaps = whole.gaps;
+  whole.gaps = (struct gap_record){.gaps = NULL};
+  scenario_result_free(&whole);
+}
+
+bool run_gaps_judge(struct run_gaps *gaps, const char *path, const struct scenario_file *file,
+                    const struct scenario_options *options, struct scenario_result *result) {
+  struct text summary = {0};
+  struct gap_policy policy = gaps->policy;
+  if (result->end > SCENARIO_DIFFERS)
+    return false;
+  if (options->resume && is_test(file))
+    find_earlier_gaps(path, file, options, &result->gaps);
+  if ((result->gaps.count > 0 || result->gaps.errors != NULL) && !is_test(file))
+    policy.rule = GAPS_ARE_LISTED;
+  if (result->gaps.has_migration_code)
+    gaps->policy.prints_note = false; /* once is enough for all files */
+  gap_summary_write(&policy, &result->gaps, &summary);
+  (void)fflush(stdout);
+  terminal_write_safely(stderr, text_get(&summary));
+  bool fails = gap_policy_fails(&policy, &result->gaps);
+  if (fails)
+    text_add(&result->report, text_get(&summary));
+  gaps->failed_files += fails;
+  text_free(&summary);
+  return fails;
+}
