@@ -126,7 +126,7 @@ Get-SimulatedGap VirtualMachine.*</dev:code>
   <c:command xmlns="http://schemas.microsoft.com/maml/2004/10">
     <c:details><c:name>Clear-SimulatedGap</c:name><description><para>Erases the record of what scripts have used although wsfcsim does not model it.</para></description></c:details>
     <description>
-      <para>Erases the record of what scripts have used although wsfcsim does not model it. Get-SimulatedGap returns that record. The option --strict of wsfcsim ignores what was erased.</para>
+      <para>Erases the record of what scripts have used although wsfcsim does not model it. Get-SimulatedGap returns that record. What was erased does not fail the run.</para>
     </description>
     <c:syntax>
       <c:syntaxItem><name>Clear-SimulatedGap</name></c:syntaxItem>
