@@ -36,8 +36,10 @@ namespace Wsfcsim
             ["Get-NetIPAddress"] = place => CimCall.Read("Get-NetIPAddress", place),
             ["drive"] = place => CimCall.Read("Get-Volume", place).Where(volume => volume["Drive"] != null),
             ["physical disk"] = place =>
-                OfPool(place).Concat(CimCall.Read("Get-PhysicalDisk -AsInPowerShell", place).Where(CimCall.IsOfHost)),
-            ["of a pool"] = OfPool,
+                OfPool("Get-StoragePool -IsPrimordial 0", place)
+                    .Concat(CimCall.Read("Get-PhysicalDisk -AsInPowerShell", place).Where(CimCall.IsOfHost)),
+            ["Get-VirtualDisk"] = place => OfPool("Get-VirtualDisk", place),
+            ["Get-StorageJob"] = place => OfPool("Get-StorageJob", place),
         };
 
         private readonly object _facts;
@@ -48,10 +50,10 @@ namespace Wsfcsim
             _facts = facts;
         }
 
-        /// <summary>Only the cmdlets have the objects of a pool. Without a pool, nothing is the true answer.</summary>
-        private static object[] OfPool(CimPlace place)
+        /// <summary>Only the cmdlets have the objects of a pool. If `line` finds none, that is the answer.</summary>
+        private static object[] OfPool(string line, CimPlace place)
         {
-            if (Library.Run("Get-StoragePool -IsPrimordial 0" + CimCall.SessionAt(place.Name)).Values.Count == 0)
+            if (Library.Run(line + CimCall.SessionAt(place.Name)).Values.Count == 0)
                 return Array.Empty<object>();
             const string what = "the CIM instances of Storage Spaces Direct";
             Gaps.Record(GapKind.Feature, what);

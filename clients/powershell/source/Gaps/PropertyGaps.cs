@@ -272,13 +272,14 @@ namespace Wsfcsim
             AddGaps(
                 shown,
                 owner,
-                names.Where(name => !own.Contains(name, StandIn.AnyCase) || IsEmptyNote(shown, name))
+                names.Where(name => !own.Contains(name, StandIn.AnyCase) || IsUnfilled(shown, owner, name))
             );
             return CimValues.ShowOnly(shown, own);
         }
 
-        private static bool IsEmptyNote(PSObject shown, string name) =>
-            shown.Properties[name] is PSNoteProperty and not GapMember and { Value: null };
+        private static bool IsUnfilled(PSObject shown, string owner, string name) =>
+            shown.Properties[name] is PSNoteProperty and not GapMember and { Value: null }
+            && !WindowsCatalog.CanBeEmpty(owner, name);
 
         internal static void AddGaps(PSObject shown, string owner, IEnumerable<string> names)
         {

@@ -49,6 +49,10 @@ namespace Wsfcsim
         internal static bool IsNewerThan2019(string type, string property) =>
             Has(Members.Value[type + ",newer than 2019"], property);
 
+        /// <summary>Whether null is a value of this property, so that only an object that lacks it has a gap.</summary>
+        internal static bool CanBeEmpty(string type, string property) =>
+            Has(Members.Value[type + ",can be empty"], property);
+
         internal static IEnumerable<string> Methods(string type) => Members.Value[type + ",method"];
     }
 }

@@ -163,6 +163,14 @@ namespace Wsfcsim
                             Of = shown,
                         }
                     );
+            // In a list of several kinds of fault domains, only the drives have the properties of a drive.
+            if (row["Type"] is "StorageScaleUnit")
+                foreach (
+                    string name in WindowsCatalog
+                        .Properties("MSFT_StorageFaultDomain")
+                        .Except(WindowsCatalog.Properties("MSFT_StorageScaleUnit"))
+                )
+                    shown.Properties.Remove(name);
             shown.Properties.Add(new PSNoteProperty("PSComputerName", computer));
             return shown;
         }

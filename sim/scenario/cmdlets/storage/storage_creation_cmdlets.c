@@ -202,7 +202,8 @@ static void print_volume(struct cmdlet *cmdlet, const struct request_volume *req
   scenario_add_row(
       cmdlet->scenario, &table,
       MEMBERS(
-          member_text("FileSystemLabel", partition->label), member_text("FileSystem", "CSVFS"),
+          member_text("DriveLetter", NULL), member_text("FileSystemLabel", partition->label),
+          member_text("FileSystem", "CSVFS"),
           member_text("FileSystemType", request->ntfs ? "CSVFS_NTFS" : "CSVFS_ReFS"),
           member_text("DriveType", "Fixed"), member_text("HealthStatus", "Healthy"),
           member_text("OperationalStatus", "OK"),
