@@ -94,6 +94,15 @@ namespace Wsfcsim
 
         internal IEnumerable<CimProperty> Keys => CimInstanceProperties.Where(one => one.Declaration.IsKey);
 
+        /// <summary>Throws if a key is empty. A cmdlet that got no name would act on its default object.</summary>
+        internal void RequireKeys()
+        {
+            if (Class.IsSingleton || Keys.FirstOrDefault(one => one.Value is null or "") is not CimProperty key)
+                return;
+            key.Gap?.Record();
+            throw CimError.NoKey(Class, key.Name);
+        }
+
         /// <summary>Changes properties in memory. Store writes them to the cluster.</summary>
         internal void Assign(IDictionary values)
         {
@@ -119,6 +128,7 @@ namespace Wsfcsim
         /// <summary>Writes the modified properties to the cluster, including those of embedded instances.</summary>
         internal void Store()
         {
+            RequireKeys();
             List<CimProperty> changes = CimInstanceProperties
                 .Where(one =>
                     one.IsValueModified || (one.Value is CimInstance within && within.Row == null && within.IsModified)

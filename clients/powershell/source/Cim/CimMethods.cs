@@ -27,6 +27,7 @@ namespace Wsfcsim
                 ?? throw CimError.NoMethod(name, type.CimClassName);
             if (method.Work == "")
                 throw CimError.NotModelled(method.Name, type.CimClassName);
+            instance?.RequireKeys();
             var arguments = new Dictionary<string, object>(StringComparer.OrdinalIgnoreCase);
             foreach (DictionaryEntry pair in given ?? new Hashtable())
             {

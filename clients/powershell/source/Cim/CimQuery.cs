@@ -194,8 +194,9 @@ namespace Wsfcsim
                     throw CimError.Query();
         }
 
+        // Get-CimInstance returns the keys even if they are not selected. Get-WmiObject hides them again.
         private bool Shows(CimDeclaration property) =>
-            Columns == null || Columns.Any(name => CimSchema.Same(name, property.Name));
+            property.IsKey || Columns == null || Columns.Any(name => CimSchema.Same(name, property.Name));
 
         // A real host has more instances of these classes, one of which may be what a filter looks for.
         private static readonly string[] PartlyKnown =
@@ -553,7 +554,7 @@ namespace Wsfcsim
 
         /// <summary>
         /// Finds an instance by a path such as \\NODE1\root\MSCluster:MSCluster_Node.Name="NODE1". The server and the
-        /// namespace are optional.
+        /// namespace are optional. So are some of several keys, if the others identify one instance.
         /// </summary>
         internal static CimInstance Find(CimPlace place, string space, string path)
         {
@@ -575,11 +576,21 @@ namespace Wsfcsim
                     }
                 )
                 .ToList();
+            CimDeclaration[] omitted = type
+                .CimClassProperties.Where(key => key.IsKey && !wanted.Exists(one => one.Property == key))
+                .ToArray();
+            if (omitted.Length > 0 && !wanted.Exists(one => one.Property.IsKey))
+                throw CimError.NoKey(type, omitted[0].Name);
+            CimInstance found = null;
             foreach (CimRow row in CimRows.Below(place, type, false))
                 using (row)
                     if (wanted.All(one => CimSchema.Same(row.Read(one.Property)?.ToString(), one.Value)))
-                        return row.Instance();
-            throw CimError.Missing(path);
+                    {
+                        if (omitted.Length == 0)
+                            return row.Instance();
+                        found = found == null ? row.Instance() : throw CimError.NoKey(type, omitted[0].Name);
+                    }
+            return found ?? throw CimError.Missing(path);
         }
     }
 }

@@ -583,6 +583,7 @@ namespace Wsfcsim
             string resultRole
         )
         {
+            from.RequireKeys();
             foreach (string name in new[] { association, result }.Where(name => name != null))
                 CimSchema.Find(from.Class.Space, name);
             foreach (

@@ -66,6 +66,9 @@ namespace Wsfcsim
         internal static CimError Missing(string what) =>
             new CimError("Not found ", NotFound, ErrorCategory.ObjectNotFound, what);
 
+        internal static CimError NoKey(CimClass type, string key) =>
+            Wrong($"The {type.CimClassName} cannot be identified: expected a value for its key {key}.");
+
         internal static CimError NoMethod(string name, string type) =>
             new CimError($"Method \"{name}\" not found", NotFound, ErrorCategory.ObjectNotFound, type);
 
@@ -275,6 +278,9 @@ namespace Wsfcsim
                 Instances == StandInRow.Instances
                 || UnmodelledProperties.Concat(StandInProperties.Names(CimClassName)).Contains(name, StandIn.AnyCase)
             );
+
+        /// <summary>On Windows this class has no key, because it has only one instance.</summary>
+        internal bool IsSingleton => CimClassName == "Win32_OperatingSystem";
 
         internal bool IsAssociation => Own.Count(one => one.CimType == CimType.Reference && one.IsKey) == 2;
 

@@ -17,26 +17,35 @@ namespace Wsfcsim
         private PSObject _shown;
         private readonly Func<CimDeclaration, bool> _wanted;
 
+        /// <summary>A key that the query did not select. The object then has no path.</summary>
+        private readonly string _missingKey;
+
         /// <summary>`selected` lists the properties to expose; null exposes all.</summary>
         internal ManagementObject(CimInstance instance, IReadOnlyCollection<string> selected)
         {
             _instance = instance;
             _wanted = property => selected == null || selected.Any(name => CimSchema.Same(name, property.Name));
+            bool selectsPath = selected?.Intersect(["__PATH", "__RELPATH"], StandIn.AnyCase).Any() == true;
+            if (!selectsPath && !Class.IsSingleton)
+                _missingKey = instance.Keys.FirstOrDefault(key => !_wanted(key.Declaration))?.Name;
         }
+
+        /// <summary>The instance, for a request that WMI addresses by the object's path.</summary>
+        private CimInstance Addressed => _missingKey == null ? _instance : throw CimError.NoKey(Class, _missingKey);
 
         private CimClass Class => _instance.Class;
         private string Space => Class.Space.Replace('/', '\\');
 
         /// <summary>The full object path, such as \\NODE1\root\MSCluster:MSCluster_Node.Name="NODE1".</summary>
         public override string ToString() =>
-            $"\\\\{_instance.CimSystemProperties.ServerName}\\{Space}:{_instance.Path}";
+            _missingKey != null ? "" : $"\\\\{_instance.CimSystemProperties.ServerName}\\{Space}:{_instance.Path}";
 
         private IEnumerable<PSPropertyInfo> Properties
         {
             get
             {
                 List<CimProperty> own = _instance.CimInstanceProperties.Where(one => _wanted(one.Declaration)).ToList();
-                bool isWhole = _instance.Keys.All(own.Contains) && _instance.Keys.Any();
+                bool isWhole = _missingKey == null && _instance.Keys.Any(key => key.Value != null);
                 yield return new PSNoteProperty("__GENUS", 2);
                 yield return new PSNoteProperty("__CLASS", Class.CimClassName);
                 yield return new PSNoteProperty("__SUPERCLASS", Class.CimSuperClassName);
@@ -95,7 +104,7 @@ namespace Wsfcsim
         public static object Call(ManagementObject target, string name, object[] arguments) =>
             Plainly(() =>
             {
-                CimInstance instance = target._instance;
+                CimInstance instance = target.Addressed;
                 CimMethod method = instance.Class.Chain.SelectMany(one => one.Methods).First(one => one.Name == name);
                 if (method.Work == "")
                     throw CimError.NotModelled(name, instance.Class.CimClassName);
@@ -128,7 +137,7 @@ namespace Wsfcsim
         public void Put() =>
             Plainly(() =>
             {
-                _instance.Store();
+                Addressed.Store();
                 return 0;
             });
 
@@ -136,7 +145,7 @@ namespace Wsfcsim
         public void Get() =>
             Plainly(() =>
             {
-                using (CimRow row = _instance.Row)
+                using (CimRow row = Addressed.Row)
                     _instance = row.Current().Instance();
                 foreach (PSPropertyInfo property in Properties)
                 {
@@ -149,7 +158,7 @@ namespace Wsfcsim
         /// <summary>Returns the associated objects, optionally only those of one class.</summary>
         public object[] GetRelated(string relatedClass = null) =>
             Plainly(() =>
-                CimRows.Related(_instance, null, relatedClass, null, null).Select(one => Read(one.Value)).ToArray()
+                CimRows.Related(Addressed, null, relatedClass, null, null).Select(one => Read(one.Value)).ToArray()
             );
 
         public DateTime ConvertToDateTime(string text) => Windows.ManagementDateTimeConverter.ToDateTime(text);
