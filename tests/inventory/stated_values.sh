@@ -97,6 +97,18 @@ expect 0 'left out: [(]Get-ClusterGroup corp-dc[)].Priority = 7: ' "$wsfcsim" im
 expect 0 '' runs imported.scn 'properties groups VirtualMachine Priority=1000 FailoverPeriod=3' \
   'check group A Priority 1000' 'check group C FailoverPeriod 3' 'check group "Cluster Group" FailoverPeriod 6'
 expect 1 'Priority could not be set: ERROR_INVALID_DATA' runs imported.scn 'properties groups VirtualMachine Priority=7'
+# unchanged_by LINE: the line is refused, and the cluster keeps its digest.
+unchanged_by() {
+  printf '%s\n' 'show digest' "$1" 'show digest' | "$wsfcsim" shell imported.scn >answers 2>&1
+  grep 'could not be set' answers && [ "$(grep -E '^[0-9a-f]{16}$' answers | uniq -d | wc -l)" = 1 ]
+}
+expect 0 '^Priority could' unchanged_by 'properties groups VirtualMachine FailoverPeriod=3 Priority=7'
+expect 0 '^Priority could' unchanged_by 'properties groups VirtualMachine Priority=7 FailoverPeriod=3'
+expect 0 '^Weight could' unchanged_by 'properties nodes NodeWeight=0 Weight=1'
+# An earlier value of the line can exclude a later one, or allow it.
+expect 0 '^RetryPeriodOnFailure could' unchanged_by 'properties resources "Virtual Machine" RestartPeriod=3000000 RetryPeriodOnFailure=2000000'
+expect 0 '' runs imported.scn 'properties resources "Virtual Machine" RestartPeriod=1000 RetryPeriodOnFailure=2000' \
+  'check resource "Virtual Machine A" RetryPeriodOnFailure 2000'
 expect 1 'Weight could not be set: ERROR_INVALID_PARAMETER' runs imported.scn 'properties nodes Weight=1'
 expect 2 'runs.scn:2:.* expected cluster, nodes' runs imported.scn 'properties'
 expect 2 'runs.scn:2:.* expected a GroupType' runs imported.scn 'properties groups Priority=1000'
