@@ -22,28 +22,34 @@ enum { OLD_DEFAULT_COUNT = sizeof old_defaults / sizeof old_defaults[0] };
 static const struct property_holder cluster_itself = {CONTROL_OBJECT_CLUSTER, 0};
 
 /* In another view or a copy, any resource may have this type. */
-static int64_t count_holders(sqlite3 *db, enum property_set set) {
-  int64_t holders = set == SCHEMA_SET_CLUSTER;
+static bool count_holders(sqlite3 *db, enum property_set set, int64_t *holders) {
+  *holders = set == SCHEMA_SET_CLUSTER;
   for (unsigned type = 0; type < TYPE_COUNT; type++) {
+    if (property_set_of_type((enum resource_type)type) != set)
+      continue;
     char sql[200];
     int64_t count = 0;
     snprintf(sql, sizeof sql,
              "SELECT count(*) FROM resource WHERE type = %u OR EXISTS (SELECT 1 FROM other_view)"
              " OR EXISTS (SELECT 1 FROM configuration_copy)",
              type);
-    if (property_set_of_type((enum resource_type)type) == set &&
-        store_query_number(db, sql, &count))
-      holders += count;
+    if (!store_query_number(db, sql, &count))
+      return false;
+    *holders += count;
   }
-  return holders;
+  return true;
 }
 
-int64_t old_defaults_room(sqlite3 *db, int64_t format) {
-  int64_t room = 1; /* for old_defaults_store_number() */
-  for (size_t i = 0; i < OLD_DEFAULT_COUNT; i++)
-    if (format <= old_defaults[i].format)
-      room += count_holders(db, property_schema_at(old_defaults[i].row)->set);
-  return room;
+bool old_defaults_room(sqlite3 *db, int64_t format, int64_t *room) {
+  *room = 1; /* for old_defaults_store_number() */
+  for (size_t i = 0; i < OLD_DEFAULT_COUNT; i++) {
+    int64_t holders = 0;
+    if (format <= old_defaults[i].format &&
+        !count_holders(db, property_schema_at(old_defaults[i].row)->set, &holders))
+      return false;
+    *room += holders;
+  }
+  return true;
 }
 
 static void store_if_unset(struct cluster *cluster, struct property_holder holder,

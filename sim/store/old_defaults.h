@@ -4,8 +4,9 @@
 #include "model/properties/property_schema.h"
 #include "sim/store/store_state.h"
 
-/* The most values that old_defaults_store() adds to a view of this database. */
-int64_t old_defaults_room(sqlite3 *db, int64_t format);
+/* Counts the most values that old_defaults_store() adds to a view of this database.  Returns false
+ * if a query fails; sqlite3_errmsg() then says why. */
+bool old_defaults_room(sqlite3 *db, int64_t format, int64_t *room);
 
 /* For one view or copy of the configuration, which must have that room. */
 void old_defaults_store(struct cluster *cluster, int64_t format);

@@ -39,10 +39,13 @@ static bool take_retired_switches(struct store *store, struct conversion *conver
 /* Every view has as many slots of properties and of resources as the first. */
 static bool raise_limit(struct store *store, const struct conversion *conversion) {
   char sql[200];
+  int64_t room = 0;
+  if (!old_defaults_room(store->db, conversion->defaults, &room))
+    return false;
   snprintf(sql, sizeof sql,
            "UPDATE setting SET value = max(value, (SELECT count(*) FROM property) + %lld)"
            " WHERE name = 'limit.properties'",
-           (long long)old_defaults_room(store->db, conversion->defaults));
+           (long long)room);
   return sqlite3_exec(store->db, sql, NULL, NULL, NULL) == SQLITE_OK;
 }
 

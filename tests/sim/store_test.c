@@ -2,6 +2,7 @@
 #define _POSIX_C_SOURCE 200809L /* unlink */
 #include "sim/requests/requests.h"
 #include "sim/requests/world_state.h"
+#include "sim/store/old_defaults.h"
 #include "sim/store/store_state.h"
 #include "tests/support/sample.h"
 #include "tests/support/test.h"
@@ -366,4 +367,13 @@ Test(store, does_not_call_a_file_damaged_that_it_may_not_read) {
   cr_assert_not_null(strstr(error, "not authorized"), "%s", error);
   sqlite3_reset_auto_extension();
   remove_database();
+}
+
+Test(store, does_not_take_a_failed_count_of_old_defaults_for_zero) {
+  sqlite3 *db = NULL;
+  int64_t room = 0;
+  cr_assert_eq(sqlite3_open(":memory:", &db), SQLITE_OK);
+  cr_assert_not(old_defaults_room(db, 1, &room));
+  cr_assert_not_null(strstr(sqlite3_errmsg(db), "no such table"));
+  cr_assert_eq(sqlite3_close(db), SQLITE_OK);
 }
