@@ -64,6 +64,16 @@ static const struct scenario_command *line_of_fault(const struct run_notes *note
   return NULL;
 }
 
+void run_notes_of_left_out(struct run_notes *notes, size_t count) {
+  if (count == 0)
+    return;
+  begin_note(notes, notes->first_left_out);
+  text_add(notes->lines, "the output of this command");
+  if (count > 1)
+    text_format(notes->lines, " and of %zu more", count - 1);
+  text_add(notes->lines, " was not compared, because only a simulated cluster can show it\n");
+}
+
 void run_notes_end(struct run_notes *notes, const struct world *world) {
   const struct scenario_command *last = NULL;
   struct unmet_fault fault;

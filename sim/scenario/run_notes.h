@@ -14,10 +14,14 @@ struct run_notes {
   } * faults;
   size_t fault_count;
   struct text last_of_assertion;
+  const struct scenario_command *first_left_out; /* on a real cluster */
 };
 
 void run_notes_after_command(struct run_notes *notes, const struct scenario *scenario,
                              const struct scenario_command *command);
+
+/* Adds a note if a run on a real cluster has left out `count` commands. */
+void run_notes_of_left_out(struct run_notes *notes, size_t count);
 
 /* Adds a note for each line whose fault has not happened, unless `world` is NULL.  Frees `notes`.
  */

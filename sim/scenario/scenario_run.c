@@ -224,13 +224,14 @@ static bool run_command(struct scenario *scenario, const char *path,
 static bool find_elsewhere(struct scenario *scenario, const char *path,
                            const struct scenario_file *file, size_t *first, struct real_run *real,
                            struct scenario_result *result) {
-  size_t line = 1;
+  const struct scenario_command *place = NULL;
   scenario->backend = *scenario->options->elsewhere;
-  enum real_cluster_fit fit = real_cluster_prepare(scenario, file, first, &line);
+  enum real_cluster_fit fit = real_cluster_prepare(scenario, file, first, &place);
   if (fit == REAL_CLUSTER_FITS)
-    fit = real_run_begin(real, scenario, file, *first, &line);
+    fit = real_run_begin(real, scenario, file, *first, &place);
   if (fit != REAL_CLUSTER_FITS)
-    text_format(&result->report, "%s:%zu: %s\n", path, line, scenario->error);
+    text_format(&result->report, "%s:%zu: %s\n", place->path != NULL ? place->path : path,
+                place->line, scenario->error);
   if (fit == REAL_CLUSTER_UNFIT)
     result->end = SCENARIO_NOT_RUN;
   return fit == REAL_CLUSTER_FITS;
@@ -247,6 +248,8 @@ static bool run_commands(struct scenario *scenario, const char *path,
   for (; ok && i < file->count; i++) {
     scenario->refused = scenario->failed = false; /* also for a line that is left out */
     ok = run_command(scenario, path, file, i, real, result);
+    if (ok && result->left_out > 0 && notes.first_left_out == NULL)
+      notes.first_left_out = &file->commands[i];
     if (ok && result->outputs[i] != NULL) {
       run_notes_after_command(&notes, scenario, &file->commands[i]);
       place_gaps(scenario, path, &file->commands[i], &result->gaps);
@@ -262,6 +265,7 @@ static bool run_commands(struct scenario *scenario, const char *path,
     }
   }
   count_gaps(&scenario->gaps, &result->gaps);
+  run_notes_of_left_out(&notes, result->left_out);
   run_notes_end(&notes, ok ? scenario->world : NULL);
   if (ok && unrecorded > 0 && unrecorded == result->differences)
     text_format(&result->report, "%s: %s\n", path, UNRECORDED_OUTPUT_ADVICE);

@@ -159,8 +159,9 @@ static void tell_output(struct narrator *run, const struct line_outcome *outcome
   if (is_told && !outcome->is_invalid)
     tell_refusal(run, outcome->output);
   if (differs) {
-    text_format(&text, "The scenario expects another output in line %zu; see below.",
-                command->line);
+    text_format(&text, "The scenario expects another output in line %zu%s%s; see below.",
+                command->line, command->path != NULL ? " of " : "",
+                command->path != NULL ? command->path : "");
     story_tell(&run->story, STORY_PROBLEM, &text);
   }
 }

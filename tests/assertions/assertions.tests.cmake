@@ -1,7 +1,7 @@
 add_executable(run_lines ${CMAKE_CURRENT_LIST_DIR}/run_lines.c)
 target_link_libraries(run_lines PRIVATE libclusapi)
 only_for(program run_lines)
-foreach(name assertions every_interface history_cases settled)
+foreach(name assertions every_interface false_on_real_cluster history_cases settled)
   add_test(NAME ${name}
     COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/${name}.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/${name})
   set_tests_properties(${name} PROPERTIES LABELS "program" TIMEOUT 600)

@@ -68,7 +68,7 @@ bool check_found_value(struct property_reading *reading, bool negated,
                        const struct cluster *present) {
   const struct world *world = reading->scenario->world;
   if (world == NULL)
-    return check_has_value(reading) != negated;
+    return negated ? property_reading_differs(reading, fits_pattern) : check_has_value(reading);
   const struct cluster *cluster = world_view(world, 0);
   if (!name_pattern_is(reading->name) || cluster_find(present != NULL ? present : cluster,
                                                       reading->kind, reading->name) != CLUSTER_NONE)

@@ -3,6 +3,7 @@
 #include "sim/requests/world_history.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
+#include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/cmdlets/parameter_catalog.h"
 #include "sim/scenario/cmdlets/piped_keys.h"
 #include "sim/scenario/cmdlets/pipeline/object_cmdlets.h"
@@ -532,20 +533,23 @@ static bool assigns(const struct words *words) {
   return false;
 }
 
+/* On a real cluster, `check` and `await` judge only the present value of one named object. */
+static bool is_judged_through_clusapi(const struct words *words) {
+  return !words_is(words, 1, "quiet") && !words_is(words, 1, "settled") &&
+         !words_is(words, 1, "repaired") && !is_course_check(words) && !is_fault_check(words) &&
+         !property_reading_needs_world(words) &&
+         (words->count < 3 || !name_pattern_is(words->word[2].text));
+}
+
 static enum command_reach reach_of(const struct words *words) {
-  if (words_is(words, 0, "await") &&
-      (words_is(words, 1, "quiet") || words_is(words, 1, "settled") ||
-       words_is(words, 1, "repaired") || property_reading_needs_world(words)))
-    return REACH_WORLD;
   const struct word *first = &words->word[0];
   if (is_vm_expression(first))
     return table[find("Get-VM")].reach;
   if (is_expression(first))
     return assigns(words) ? REACH_CHANGES : REACH_READS;
   size_t row = find(first->text);
-  if (table[row].handler == command_check &&
-      (is_course_check(words) || is_fault_check(words) || property_reading_needs_world(words)))
-    return REACH_SHOWN;
+  if (table[row].handler == command_check || table[row].handler == command_await)
+    return is_judged_through_clusapi(words) ? REACH_READS : REACH_WORLD;
   bool reads = table[row].handler == command_control && words->count >= 3 &&
                !code_changes(words->word[2].text);
   return reads ? REACH_READS : table[row].reach;
@@ -607,6 +611,8 @@ static enum line_effect effect_of(const struct words *words) {
     return LINE_SLEEPS;
   if (words_is(words, 0, "properties"))
     return LINE_CHANGES; /* only a real cluster skips it */
+  if (words_is(words, 0, "check"))
+    return LINE_READS;
   enum command_reach reach = reach_of(words);
   snprintf(verb, sizeof verb, "%s", first->text);
   bool reads = reach == REACH_READS || reach == REACH_SHOWN || reach == REACH_SILENT;

@@ -183,11 +183,9 @@ static bool names_number(const struct property_reading *reading, uint64_t number
                            &(struct named_value){reading->value, number, fits, is_flags});
 }
 
-bool property_reading_matches(const struct property_reading *reading, text_comparison *fits) {
-  uint64_t number = 0, wanted = 0;
-  const char *word = NULL;
-  if (read_property(reading, &number, &word) != WIN32_SUCCESS)
-    return false;
+static bool is_wanted_value(const struct property_reading *reading, uint64_t number,
+                            const char *word, text_comparison *fits) {
+  uint64_t wanted = 0;
   if (is_same_text(reading->value, word))
     return true;
   if (number == READING_TEXT)
@@ -197,6 +195,20 @@ bool property_reading_matches(const struct property_reading *reading, text_compa
   return quantity_parse(reading->value, QUANTITY_COUNT, &wanted)
              ? wanted == number
              : names_number(reading, number, fits);
+}
+
+bool property_reading_matches(const struct property_reading *reading, text_comparison *fits) {
+  uint64_t number = 0;
+  const char *word = NULL;
+  return read_property(reading, &number, &word) == WIN32_SUCCESS &&
+         is_wanted_value(reading, number, word, fits);
+}
+
+bool property_reading_differs(const struct property_reading *reading, text_comparison *fits) {
+  uint64_t number = 0;
+  const char *word = NULL;
+  return read_property(reading, &number, &word) == WIN32_SUCCESS &&
+         !is_wanted_value(reading, number, word, fits);
 }
 
 bool property_reading_is_text(const struct property_reading *reading) {

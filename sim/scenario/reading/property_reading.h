@@ -44,6 +44,9 @@ bool property_reading_lacks_object(const struct scenario *scenario, const struct
 typedef bool text_comparison(const char *value, const char *text);
 bool property_reading_matches(const struct property_reading *reading, text_comparison *fits);
 
+/* Whether the property has another value.  One that cannot be read neither matches nor differs. */
+bool property_reading_differs(const struct property_reading *reading, text_comparison *fits);
+
 /* Whether the property is a text or a list now, or cannot be read.  Otherwise it is a number. */
 bool property_reading_is_text(const struct property_reading *reading);
 

@@ -62,6 +62,20 @@ enum command_reach real_cluster_reach(struct scenario *scenario, const char *com
   return reach;
 }
 
+/* Returns the first command that would be left out, or NULL if any command would be sent. */
+static const struct scenario_command *
+first_of_only_left_out(struct scenario *scenario, const struct scenario_file *file, size_t first) {
+  const struct scenario_command *left_out = NULL;
+  for (size_t i = first; i < file->count; i++) {
+    enum command_reach reach = real_cluster_reach(scenario, file->commands[i].text);
+    if (reach == REACH_READS || reach == REACH_CHANGES)
+      return NULL;
+    if (reach == REACH_SHOWN && left_out == NULL)
+      left_out = &file->commands[i];
+  }
+  return left_out;
+}
+
 /* --- the cluster --- */
 
 bool real_cluster_is_unreachable(uint32_t status) {
@@ -143,7 +157,8 @@ bool real_cluster_take_level(struct scenario *scenario, HCLUSTER cluster) {
 }
 
 static enum real_cluster_fit meets(struct scenario *scenario, HCLUSTER cluster,
-                                   const struct scenario_file *file, size_t count, size_t *line) {
+                                   const struct scenario_file *file, size_t count,
+                                   const struct scenario_command **place) {
   struct words words;
   size_t column = 1;
   (void)real_cluster_take_level(scenario, cluster);
@@ -151,7 +166,7 @@ static enum real_cluster_fit meets(struct scenario *scenario, HCLUSTER cluster,
     const char *problem = words_split(file->commands[i].text, &words, &column);
     assert(problem == NULL);
     (void)problem;
-    *line = file->commands[i].line;
+    *place = &file->commands[i];
     bool met = cluster_requirement_met(scenario, cluster, file, &words);
     if (scenario->unread.used > 0) { /* then the cluster may have it all the same */
       (void)scenario_bad(scenario, 1, "the cluster cannot be read: %.*s",
@@ -167,21 +182,29 @@ static enum real_cluster_fit meets(struct scenario *scenario, HCLUSTER cluster,
 
 enum real_cluster_fit real_cluster_prepare(struct scenario *scenario,
                                            const struct scenario_file *file, size_t *first,
-                                           size_t *line) {
+                                           const struct scenario_command **place) {
   *first = opening(scenario, file);
   for (size_t i = 0; i < file->count; i++) {
     enum real_cluster_fit fit = fits(scenario, file->commands[i].text, i < *first);
-    *line = file->commands[i].line;
+    *place = &file->commands[i];
     if (fit != REAL_CLUSTER_FITS)
       return fit;
   }
-  *line = file->commands[0].line;
+  *place = first_of_only_left_out(scenario, file, *first);
+  if (*place != NULL) {
+    (void)scenario_bad(
+        scenario, 1,
+        "%.*s requires a simulated cluster, and the scenario has nothing else to compare",
+        first_word((*place)->text), (*place)->text);
+    return REAL_CLUSTER_UNFIT;
+  }
+  *place = &file->commands[0];
   if (scenario->backend.start != NULL && !start(scenario, file, *first))
     return REAL_CLUSTER_UNUSABLE;
   HCLUSTER cluster = real_cluster_open(scenario);
   if (cluster == NULL)
     return REAL_CLUSTER_UNUSABLE;
-  enum real_cluster_fit fit = meets(scenario, cluster, file, *first, line);
+  enum real_cluster_fit fit = meets(scenario, cluster, file, *first, place);
   (void)scenario->backend.api->CloseCluster(cluster);
   return fit;
 }

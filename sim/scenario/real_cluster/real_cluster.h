@@ -3,8 +3,8 @@
 /* A scenario on a cluster that is not simulated here.
  *
  * Its opening lines, up to the first command that reads or changes, are never sent: they say which
- * nodes, networks and roles the cluster must have.  What only a simulation can do makes the
- * scenario unfit; what only a simulation can show is left out. */
+ * nodes, networks and roles the cluster must have.  What only a simulation can do or judge makes
+ * the scenario unfit; what only a simulation can show is left out. */
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_file.h"
 
@@ -15,10 +15,11 @@ enum real_cluster_fit {
 };
 
 /* Looks through the file and at the cluster, before anything is sent.  *first: the command behind
- * the opening.  Else *line is where, and the scenario's error why not. */
+ * the opening.  Otherwise *place is the command that prevents the run, and the scenario's error
+ * says why. */
 enum real_cluster_fit real_cluster_prepare(struct scenario *scenario,
                                            const struct scenario_file *file, size_t *first,
-                                           size_t *line);
+                                           const struct scenario_command **place);
 
 /* How far a command of such a file reaches: one that only a simulation can show is left out. */
 enum command_reach real_cluster_reach(struct scenario *scenario, const char *command);

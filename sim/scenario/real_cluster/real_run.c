@@ -85,11 +85,12 @@ static bool begin_record(struct real_run *run, struct scenario *scenario, size_t
 }
 
 enum real_cluster_fit real_run_begin(struct real_run *run, struct scenario *scenario,
-                                     const struct scenario_file *file, size_t first, size_t *line) {
+                                     const struct scenario_file *file, size_t first,
+                                     const struct scenario_command **place) {
   const struct scenario_options *options = scenario->options;
   for (size_t i = first; i < file->count && !run->changes; i++) {
     run->changes = is_change(scenario, &file->commands[i]);
-    *line = file->commands[i].line;
+    *place = &file->commands[i];
   }
   /* Without --allow-changes only a simulator's cluster gets here, which is built anew each time. */
   if (!run->changes || (!options->allow_changes && !options->dry_run))
@@ -100,7 +101,7 @@ enum real_cluster_fit real_run_begin(struct real_run *run, struct scenario *scen
     const struct scenario_command *command = &file->commands[i];
     const char *what = is_change(scenario, command) ? lacks_permission(run, command) : NULL;
     if (what != NULL) {
-      *line = command->line;
+      *place = command;
       (void)not_permitted(run, scenario, what);
       return REAL_CLUSTER_UNFIT;
     }

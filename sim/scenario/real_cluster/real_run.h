@@ -20,9 +20,10 @@ struct real_run {
 };
 
 /* Checks the permissions for the commands from `first` on, and puts the guard in place. Unless the
- * scenario fits, *line is the place and the scenario's error the reason. */
+ * scenario fits, *place is the command that prevents the run, and the scenario's error says why. */
 enum real_cluster_fit real_run_begin(struct real_run *run, struct scenario *scenario,
-                                     const struct scenario_file *file, size_t first, size_t *line);
+                                     const struct scenario_file *file, size_t first,
+                                     const struct scenario_command **place);
 
 /* The dry run: appends the commands that would change the cluster. */
 void real_run_list_commands(struct real_run *run, struct scenario *scenario, const char *path,

@@ -324,6 +324,7 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
   tell_other_release(path, file);
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *command = &file->commands[i];
+    const char *source = command->path != NULL ? command->path : path;
     if (shell->terminal)
       print_format(stdout, "> %s\n", command->text);
     struct session_answer answer =
@@ -336,7 +337,7 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
       size_t failed_at = answer.column;
       if (has_run && shell->session != NULL)
         (void)session_undo(shell->session);
-      return shell_say(shell, false, command->text, "%s:%zu:%zu: %s; %s", path, command->line,
+      return shell_say(shell, false, command->text, "%s:%zu:%zu: %s; %s", source, command->line,
                        failed_at, error,
                        shell->session != NULL ? "all commands of the file were rolled back"
                                               : "the commands before it stay in effect");
@@ -352,7 +353,7 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
     shell_print(shell, command->text, &answer);
     shell->expected = NULL;
     if (differs && !shell->json)
-      print_format(stdout, "%s:%zu: the output differs\n", path, command->line);
+      print_format(stdout, "%s:%zu: the output differs\n", source, command->line);
   }
   if (unrecorded > 0 && unrecorded == *differences && !shell->json)
     print_format(stdout, "%s: %s\n", path, UNRECORDED_OUTPUT_ADVICE);
