@@ -312,7 +312,8 @@ add_executable(sdk_declarations ${CMAKE_CURRENT_BINARY_DIR}/sdk_declarations.c)
 target_include_directories(sdk_declarations PRIVATE ${PROJECT_BINARY_DIR}/include)
 target_link_libraries(sdk_declarations PRIVATE libclusapi libresutils)
 add_test(NAME sdk_declarations COMMAND sdk_declarations)
-set_tests_properties(sdk_declarations PROPERTIES LABELS "quick")
+# It calls every function that is not modelled.
+set_tests_properties(sdk_declarations PROPERTIES LABELS "quick" ENVIRONMENT "WSFCSIM_ALLOW_GAP=function *")
 only_for(unit sdk_declarations)
 
 add_test(NAME library

@@ -1,5 +1,6 @@
 #include "model/quorum/quorum.h"
 #include "sim/backends/interruption.h"
+#include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/quoting.h"
@@ -179,6 +180,8 @@ static bool run_command(struct scenario *scenario, const char *path,
       return false;
     enum command_reach reach = real_cluster_reach(scenario, command->text);
     result->left_out += reach == REACH_SHOWN;
+    if (gap_command_of(command->text) == GAP_COMMAND_CLEAR) /* the record is not the cluster's */
+      gap_record_read(&scenario->gaps, GAP_LINE_CLEAR);
     if (reach == REACH_SHOWN || reach == REACH_SILENT)
       return true;
   }
@@ -252,9 +255,10 @@ static bool run_commands(struct scenario *scenario, const char *path,
       notes.first_left_out = &file->commands[i];
     if (ok && result->outputs[i] != NULL) {
       run_notes_after_command(&notes, scenario, &file->commands[i]);
-      place_gaps(scenario, path, &file->commands[i], &result->gaps);
       unrecorded += is_unrecorded(scenario, &file->commands[i]);
     }
+    if (ok)
+      place_gaps(scenario, path, &file->commands[i], &result->gaps);
     lacks_witness = lacks_witness || (scenario->world != NULL &&
                                       quorum_lacks_witness(world_cluster(scenario->world)));
     if (ok && real->changes && result->differences > 0 && i + 1 < file->count) {

@@ -102,7 +102,7 @@ expect 0 '' "$wsfcsim" run "$live"
 digest=$(sed 's/.* digest //' out)
 expect 0 "digest $digest" "$wsfcsim" run "$live" --db lab.db --continue
 expect 0 ' 0 differences' "$wsfcsim" run --explain "$root/scenarios/combinations" "$root/scenarios/storage-migration"
-sed -i.all '/\.scn$/d' out
+sed -i.all -E '/\.scn(:[0-9]+)?$/d' out # the paths of files, and of the places of gaps
 fits
 expect 2 'leave out --connect' "$wsfcsim" run --explain --connect "$live"
 expect 2 'leave out --backend win32' "$wsfcsim" run --explain --backend win32 "$live"

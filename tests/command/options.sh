@@ -59,7 +59,7 @@ expect 2 "did you mean 'whatif'" "$wsfcsim" what-if
 expect 2 "did you mean 'run'" "$wsfcsim" rnu
 expect 2 "'wsfcsim help' lists" "$wsfcsim" migrate
 expect 2 "did you mean '--seed'" "$wsfcsim" run --sead=3 "$live"
-expect 2 "did you mean '--allow-changes'" "$wsfcsim" run --allow "$live"
+expect 2 "did you mean '--allow-gap'" "$wsfcsim" run --allow "$live"
 expect 2 "did you mean 'Get-ClusterNode'" "$wsfcsim" help get-clusternodes
 expect 2 '--show takes no value' "$wsfcsim" run --show=no "$live"
 expect 2 "--seed: expected a whole number .*, not ''" "$wsfcsim" run --seed= "$live"

@@ -1,6 +1,6 @@
 /* A ClusAPI program that meets a gap and succeeds. With the name of a file, it leaves a line in that
  * file's buffer, and ends while another thread waits for a line from a pipe. */
-#include "meet_gap.h"
+#include "tests/gaps/meet_gap.h"
 #include <pthread.h>
 #include <stdio.h>
 #include <unistd.h>

@@ -1,5 +1,5 @@
 /* A user's Criterion suite, in which one test meets a gap and asserts nothing about it. */
-#include "meet_gap.h"
+#include "tests/gaps/meet_gap.h"
 #include <criterion/criterion.h>
 
 Test(vendor, meets_a_gap) {

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The record of gaps and strict mode, for a ClusAPI program with and without a server.
+# The record of gaps and its judging, for a ClusAPI program with and without a server.
 # Usage: gaps.sh WSFCSIM GAP_PROGRAM
 set -u
 wsfcsim=$1 program=$2 bad=0
@@ -25,15 +25,15 @@ record=$record'{"Kind":"command","Name":"Get-VMVideo","Count":1,"Place":null},'
 record=$record'{"Kind":"value","Name":"a?b","Count":1,"Place":"my.c:7"}]'
 most='backup*;control code *;Get-VM?ideo'
 
-expect 0 "$record" "$program" 0
-expect 0 '!not modelled' env WSFCSIM_STRICT=0 "$program" 0
-expect 1 'function BackupClusterDatabase, 2 times' env WSFCSIM_STRICT=1 "$program" 0
-expect 1 'the exit handler ran' env WSFCSIM_STRICT=1 "$program" 0
+expect 1 "$record" "$program" 0
+expect 0 'not modelled' env WSFCSIM_STRICT=0 "$program" 0
+expect 1 'function BackupClusterDatabase, 2 times' "$program" 0
+expect 1 'the exit handler ran' "$program" 0
 expect 1 'Get-VMVideo (allowed)' env WSFCSIM_STRICT=1 WSFCSIM_ALLOW_GAP="$most;v*" "$program" 0
 expect 0 '!fails the run' env WSFCSIM_STRICT=1 WSFCSIM_ALLOW_GAP="$most;a*" "$program" 0
 
-expect 0 "$record" "$wsfcsim" serve -- "$program" 0
-expect 0 'value a?b, at my.c:7' "$wsfcsim" serve -- "$program" 0
+expect 1 "$record" "$wsfcsim" serve -- "$program" 0
+expect 1 'value a?b, at my.c:7' "$wsfcsim" serve -- "$program" 0
 expect 1 'fails the run' "$wsfcsim" serve --strict -- "$program" 0
 options=$("$wsfcsim" serve --strict -- "$program" 0 2>&1 | grep '^  --allow-gap' | tr -d '\n')
 expect 0 '!fails the run' sh -c "'$wsfcsim' serve --strict $options -- '$program' 0"
@@ -51,7 +51,8 @@ export WSFCSIM_UNCONFINED=1 # a sandbox would also start that program to compile
 if [ -d "${wsfcsim%/*}/../../clients/powershell" ]; then
   expect 2 'the record of gaps' env PATH="$folder:$PATH" "$wsfcsim" powershell --strict
   expect 2 'the record of gaps' env PATH="$folder:$PATH" WSFCSIM_STRICT=1 "$wsfcsim" powershell
-  expect 0 'BackupClusterDatabase, 2 times' env PATH="$folder:$PATH" "$wsfcsim" powershell
+  expect 2 'the record of gaps' env PATH="$folder:$PATH" "$wsfcsim" powershell </dev/null
+  expect 0 'BackupClusterDatabase, 2 times' env PATH="$folder:$PATH" WSFCSIM_STRICT=0 "$wsfcsim" powershell
 else
   echo 'not tested: a lost record of gaps, because this build folder is not below the PowerShell modules'
 fi
@@ -64,5 +65,5 @@ own="host NODE1 memory=8GiB\\nNew-Cluster -Name LAB -Node NODE1\\n$lines"
 shell="'$wsfcsim' shell"
 expect 0 "$name     1" sh -c "printf '${own}show gaps\\n' | $shell"
 expect 0 'No gaps' sh -c "printf '${own}clear gaps\\nshow gaps\\n' | $shell"
-expect 0 "$name     1" "$wsfcsim" serve -- sh -c "printf '${lines}show gaps\\n' | $shell"
+expect 0 "$name     1" "$wsfcsim" serve --allow-gap "$name" -- sh -c "printf '${lines}show gaps\\n' | $shell"
 exit "$bad"

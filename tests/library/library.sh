@@ -111,7 +111,7 @@ expect 1 'WSFCSIM_CALL: expected' env WSFCSIM_CALL=-1 "$move_vm" SQL01 NODE2
 
 # --- a command that the cluster refuses is told, unless the scenario expects it ---
 { cat two.scn; echo 'Add-ClusterVirtualMachineRole -VMName W'; } >refused.scn
-expect 0 'refused.scn:7: Add-ClusterVirtualMachineRole : ' env WSFCSIM_SCENARIO=refused.scn "$move_vm" V B
+expect 1 'refused.scn:7: Add-ClusterVirtualMachineRole : ' env WSFCSIM_SCENARIO=refused.scn "$move_vm" V B
 "$wsfcsim" run refused.scn --rewrite >rewritten 2>&1
 WSFCSIM_SCENARIO=refused.scn "$move_vm" V B >moved 2>&1
 expect 0 'V is on B' cat moved

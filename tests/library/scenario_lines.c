@@ -102,11 +102,6 @@ static void other_clusters(void) {
   run("Get-ClusterNode", "\"State\":\"Paused\"");
   look("the same one", WsfcsimOpen(NULL, database, NULL), "\"ok\":true");
   run("Get-ClusterNode", "\"State\":\"Paused\"");
-  look("a scenario that is refused a command",
-       WsfcsimOpen(file("refused.scn", "host A memory=8GiB\nNew-Cluster -Name R -Node A\n"
-                                       "Get-ClusterNode B\n"),
-                   NULL, NULL),
-       "\"warnings\":[\"refused.scn:3: Get-ClusterNode : ");
 }
 
 /* What the checks of a lab say of the way, they have seen themselves. */

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Every front end names a failed line of its set-up, and only strict mode fails for it (docs/gaps.md).
+# Every front end names a failed line of its set-up, and a test fails for it (docs/gaps.md).
 # Usage: set_up.sh BUILD ROOT WORK
 set -u
 build=$1 root=$2 work=$3
@@ -13,41 +13,43 @@ write() { printf '%s\n' 'include three.scn' "$@" >t.scn; }
 has() { cp out last && expect 0 "$1" cat last; }
 lacks() { cp out last && expect 1 '' grep -E "$1" last && cp last out; }
 
-# strictly CODE PATTERN: each way to give t.scn to a program, in strict mode.
-strictly() {
-  expect "$1" "$2" wsfcsim serve --strict t.scn -- true
-  expect "$1" "$2" wsfcsim serve --strict -- set_up_program open t.scn
-  expect "$1" "$2" wsfcsim serve -- env WSFCSIM_STRICT=1 set_up_program open t.scn
-  expect "$1" "$2" env WSFCSIM_STRICT=1 set_up_program open t.scn
-  expect "$1" "$2" env WSFCSIM_STRICT=1 set_up_program start "$(cat three.scn && sed 1d t.scn)"
-  expect "$1" "$2" env WSFCSIM_STRICT=1 WSFCSIM_ALLOW_GAP='*' WSFCSIM_SCENARIO=t.scn run_lines status 'clear gaps' 'show time' 'clear gaps'
-  expect "$1" "$2" env WSFCSIM_STRICT=1 WSFCSIM_SCENARIO=t.scn set_up_program call
+# each_way CODE PATTERN: each way to give t.scn to a program.
+each_way() {
+  expect "$1" "$2" wsfcsim serve t.scn -- true
+  expect "$1" "$2" wsfcsim serve -- set_up_program open t.scn
+  expect "$1" "$2" wsfcsim serve -- set_up_program open t.scn
+  expect "$1" "$2" set_up_program open t.scn
+  expect "$1" "$2" set_up_program start "$(cat three.scn && sed 1d t.scn)"
+  expect "$1" "$2" env WSFCSIM_ALLOW_GAP='*' WSFCSIM_SCENARIO=t.scn run_lines status 'clear gaps' 'show time' 'clear gaps'
+  expect "$1" "$2" env WSFCSIM_SCENARIO=t.scn set_up_program call
 }
 
 for line in 'check role web OwnerNode B' 'await role web OwnerNode B within 1s' 'check ever role web State Failed' \
   'Suspend-ClusterNode B,Z' 'Stop-VM nothing | Out-Null' 'move nothing'; do
   write "$line"
-  expect 0 '^wsfcsim: t.scn:2: ' env WSFCSIM_SCENARIO=t.scn set_up_program call
-  expect 0 '^wsfcsim: serve: warning: ' wsfcsim serve t.scn -- true
+  expect 1 '^wsfcsim: t.scn:2: ' env WSFCSIM_SCENARIO=t.scn set_up_program call
+  expect 1 '"warnings":\["t.scn:2: ' set_up_program open t.scn
+  expect 1 '^wsfcsim: serve: warning: ' wsfcsim serve t.scn -- true
   expect 0 '^wsfcsim: warning: t.scn:2: ' wsfcsim explore t.scn --depth 1
-  strictly 1 'strict mode fails the run, because this line of the set-up has failed'
+  expect 0 'warning: this line of the set-up has failed: t.scn:2' env WSFCSIM_STRICT=0 set_up_program open t.scn
+  each_way 1 'the run fails, because this line of the set-up has failed'
   has 'has failed: t.scn:2$'
 
   # The message has the lines that expect the output.
   sed -n '/^----$/,$p' out >>t.scn
   expect 0 ', 0 differences' wsfcsim run t.scn
-  strictly 0 ''
+  each_way 0 ''
   lacks 'wsfcsim:'
   expect 0 '' wsfcsim explore t.scn --depth 1
   lacks warning
 done
 
 write 'check role web OwnerNode B' ---- 'check failed: OwnerNode of web is C'
-strictly 1 '^check failed: OwnerNode of web is A$'
+each_way 1 '^check failed: OwnerNode of web is A$'
 write 'Get-ClusterNode' 'move web node=B' 'check role web OwnerNode A'
-strictly 0 ''
+each_way 0 ''
 write "Stop-VM $(seq -s, 30)"
-expect 1 'rewrite. then adds the rest' wsfcsim serve --strict t.scn -- true
+expect 1 'rewrite. then adds the rest' wsfcsim serve t.scn -- true
 
 # --- questions, rehearsals and the lab page ---
 write 'check role web OwnerNode B'

@@ -4,6 +4,7 @@
  *   set_up_program start TEXT    through WsfcsimStart()
  */
 #include <clusapi.h>
+#include <stdio.h>
 #include <string.h>
 #include <wsfcsim.h>
 
@@ -14,7 +15,9 @@ int main(int argc, char **argv) {
   if (argc < 2)
     return 2;
   if (argc == 3 && strcmp(argv[1], "open") == 0) {
-    WsfcsimFree(WsfcsimOpen(argv[2], NULL, NULL));
+    char *answer = WsfcsimOpen(argv[2], NULL, NULL);
+    puts(answer != NULL ? answer : "");
+    WsfcsimFree(answer);
     return 0;
   }
   if (argc == 3 && strcmp(argv[1], "start") == 0)

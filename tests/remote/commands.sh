@@ -9,7 +9,8 @@ if [ -z "${WSFCSIM_SERVER-}" ]; then
   rm -rf "$work"
   mkdir -p "$work/bin" "$work/tmp" "$work/outside" "$work/no-bwrap"
   cd "$work" || exit 1
-  TMPDIR=$work/tmp "$wsfcsim" serve --clock virtual --listen 127.0.0.1:0 -- sh "$0" "$@"
+  TMPDIR=$work/tmp "$wsfcsim" serve --clock virtual --listen 127.0.0.1:0 --allow-gap 'feature * of cmd.exe*' \
+    --allow-gap notepad.exe --allow-gap /bin/sh --allow-gap missing -- sh "$0" "$@"
   status=$?
   [ -z "$(ls tmp)" ] || { echo "FAILED the server left $(ls tmp)" && exit 1; }
   [ -e outside/kept ] || [ "$status" = 77 ] || { echo 'FAILED the server followed a link' && exit 1; }

@@ -6,7 +6,7 @@ set -u
 wsfcsim=$1 root=$2
 if [ -z "${WSFCSIM_SERVER-}" ]; then
   mkdir bin tmp
-  TMPDIR=$PWD/tmp exec "$wsfcsim" serve --clock virtual -- sh "$0" "$@"
+  TMPDIR=$PWD/tmp exec "$wsfcsim" serve --clock virtual --allow-gap 'feature WinRM *' --allow-gap notepad -- sh "$0" "$@"
 fi
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"

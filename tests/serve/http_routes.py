@@ -15,7 +15,7 @@ import urllib.parse
 
 WSFCSIM, ROOT = sys.argv[1], pathlib.Path(sys.argv[2])
 if len(sys.argv) == 3:  # start a server, which runs this script again
-    SERVE = [WSFCSIM, "serve", "--clock", "virtual", "--http", "127.0.0.1:0", "--"]
+    SERVE = [WSFCSIM, "serve", "--clock", "virtual", "--http", "127.0.0.1:0", "--allow-gap", "Get-VMVideo", "--"]
     PROBE = subprocess.run(SERVE + ["true"], capture_output=True, text=True, check=False)
     if "has no HTTP" in PROBE.stderr:
         print(PROBE.stderr)

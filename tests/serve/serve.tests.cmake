@@ -33,7 +33,7 @@ add_dependencies(survivor wrong_calls documented_refusals property_tables databa
 
 add_test(NAME serve COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/serve.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/serve)
 add_test(NAME serve_bad_frames COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/with_python.sh ${PROJECT_BINARY_DIR}/serve_bad_frames
-  $<TARGET_FILE:wsfcsim> serve --clock virtual --listen 127.0.0.1:0 --
+  $<TARGET_FILE:wsfcsim> serve --clock virtual --listen 127.0.0.1:0 --allow-gap "* more than 2048 bytes in a value" --
   python3 ${CMAKE_CURRENT_LIST_DIR}/bad_frames.py $<TARGET_FILE:print_version>)
 add_test(NAME serve_http COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/with_python.sh ${PROJECT_BINARY_DIR}/serve_http
   python3 ${CMAKE_CURRENT_LIST_DIR}/http_routes.py $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})

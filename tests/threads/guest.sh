@@ -18,8 +18,8 @@ else
   expect 0 '' "$build/tests/guest" "$library" unload
   expect 0 '' env WSFCSIM_DB=unloaded.db "$build/tests/guest" "$library" unload-at-exit
   expect 0 '' test -s unloaded.db -a ! -e unloaded.db-wal
-  expect 0 '' "$build/tests/guest" "$library" gap
-  expect 1 'function BackupClusterDatabase' env WSFCSIM_STRICT=1 WSFCSIM_DB=strict.db "$build/tests/guest" "$library" gap
+  expect 0 '' env WSFCSIM_ALLOW_GAP=BackupClusterDatabase "$build/tests/guest" "$library" gap
+  expect 1 'function BackupClusterDatabase' env WSFCSIM_DB=strict.db "$build/tests/guest" "$library" gap
   expect 0 '' test -s strict.db -a ! -e strict.db-wal
 
   WSFCSIM_DB=signal.db "$build/tests/guest" "$library" signal 2>progress &

@@ -91,12 +91,12 @@ for file in saved.scn unnamed.scn windows.scn includes.scn; do
   prints 1 "$invalid" 1 "$wsfcsim" run $file --db "$file.db"
   expect 1 ': 12 commands, 1 difference,' connected $file
   expect 1 '^C +Paused' say "run $file" Get-ClusterNode
-  prints 1 "$invalid" 0 "$wsfcsim" serve $file -- true
+  prints 1 "warning: .*$invalid" 1 "$wsfcsim" serve $file -- true
   prints 1 "$invalid" 0 library $file
   prints 1 "$invalid" 0 "$wsfcsim" explore $file --depth 1
   prints 1 "$invalid" 0 "$wsfcsim" whatif $file --patch --trials 4 --jobs 2
 done
-expect 0 'wsfcsim 0.2, .*some default values differ' "$wsfcsim" serve unnamed.scn -- true
+expect 1 'wsfcsim 0.2, .*some default values differ' "$wsfcsim" serve unnamed.scn -- true
 lines 'language 1' '# Saved by wsfcsim 0.8.0' 'fault host Z crash' 'Suspend-ClusterNode NODE2 | Out-Null' >short.scn
 expect 1 '^NODE2 +Paused' say_to_server 'run short.scn' Get-ClusterNode
 

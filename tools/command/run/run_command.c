@@ -506,6 +506,8 @@ static int run_command(const struct command_line *line) {
   int result = command_line_store(line, &run);
   if (run_gaps_begin(&run.gaps) != EXIT_AS_EXPECTED)
     result = EXIT_UNUSABLE;
+  if (run.explain) /* the story has the note */
+    run.gaps.policy.prints_note = false;
   run.options.allow_changes = run.options.allow_changes || run.options.allow_destructive != NULL;
   if (result == EXIT_AS_EXPECTED)
     result = option_check_database("run", run.options.database);
