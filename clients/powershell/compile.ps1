@@ -92,6 +92,9 @@ function Add-Handler($row, [string]$class, $rows) {
     Add "internal override string CmdletName => $(Text $row.cmdlet);"
     Add "internal override string OutputName => $($row.output ? (Text $row.output) : 'null');"
     if ($row.impact) { Add 'internal override bool Asks => true;' }
+    foreach ($force in $rows.Where({ $_.validation -like 'Asks*' })) {
+        Add "internal override Wsfcsim.Confirmation Confirmation { get; } = new(Wsfcsim.Confirmation.Rule.$($force.validation), $(Text $force.note));"
+    }
     if ('AsInPowerShell' -in $rows.parameter) { Add 'internal override bool DiffersFromScenario => true;' }
     $piped = foreach ($parameter in $module.writes ? $rows : @()) {
         foreach ($kind in $parameter.scenario -split ' ' -like 'piped:*' -replace 'piped:|-') { "(""$kind"", ""$($parameter.parameter)"")" }
@@ -128,7 +131,7 @@ function Add-Cmdlet($row) {
         [void]$code.Append(($module.attributes[$key] ??= AttributesOf $parameter))
         if (-not $isLast) { continue }
         if ($row.cmdlet -eq 'Get-VM' -and $parameter.parameter -eq 'ClusterObject') { Add '[Wsfcsim.NotVMId]' }
-        if ($parameter.validation) { Add "[Wsfcsim.EmptyArgument(""$($row.cmdlet) -$($parameter.parameter)"", ""$($parameter.validation)"")]" }
+        if ($parameter.validation -like 'NotNull*') { Add "[Validate$($parameter.validation)]" }
         $key = $parameter.parameter, $parameter.type, $parameter.aliases -join ','
         [void]$code.Append(($module.fields[$key] ??= FieldOf $parameter))
     }

@@ -27,7 +27,7 @@ Describe 'A CIM event' {
     It 'of <Class> follows <Command>' -ForEach @(
         @{ Class = 'ObjectAdd'; Command = 'Add-ClusterGroup New'; Told = 'New 3' }
         @{ Class = 'ObjectAdd'; Command = 'Add-ClusterResource New Files "Generic Service"'; Told = 'New 4' }
-        @{ Class = 'ObjectRemove'; Command = 'Add-ClusterGroup New | Remove-ClusterGroup'; Told = 'New 3' }
+        @{ Class = 'ObjectRemove'; Command = 'Add-ClusterGroup New | Remove-ClusterGroup -Force'; Told = 'New 3' }
         @{ Class = 'StateChange'; Command = 'Suspend-ClusterNode NODE2'; Told = 'NODE2 2' }
         @{ Class = 'GroupStateChange'; Command = 'Start-SimulatedCluster; Stop-ClusterGroup SQL01'; Told = 'SQL01 3' }
         @{ Class = 'PropertyChange'; Command = '(Get-ClusterGroup Files).Priority = 1000'; Told = 'Files 3' } # no cmdlet follows: the timer finds it

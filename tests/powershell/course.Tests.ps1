@@ -7,6 +7,7 @@ BeforeAll {
     $clockBefore = $env:WSFCSIM_CLOCK
     $env:WSFCSIM_CLOCK = 'virtual'
     $WarningPreference = 'SilentlyContinue'
+    $PSDefaultParameterValues = @{ 'Update-VMVersion:Force' = $true } # a trainee answers its question with Yes
     Push-Location $TestDrive # Get-ClusterLog writes into the current folder
 
     # Returns the message of the error, if the line has one. The simulator's own commands are in lower case.

@@ -25,7 +25,6 @@ Describe 'A difference from Windows' {
         }
         @{ Name = 'Set-VMProcessor -Maximum'; Deed = { Set-VMProcessor SQL01 -Maximum 50 } }
         @{ Name = 'a resource type that only Windows has'; Deed = { Get-ClusterResourceType 'Distributed Network Name' -ErrorAction Ignore } }
-        @{ Name = 'an empty argument that Windows refuses: Get-ClusterGroup -Name'; Deed = { Get-ClusterGroup -Name $null } }
         @{
             Name = 'a path in -Vhds that needs a cast to string'
             Deed = {

@@ -152,6 +152,7 @@ BeforeAll {
                         $arguments[$other.Name] ??= $other.ParameterType -eq [switch] ? $true : $values[$other.Name]
                     }
                     if ($Command.Parameters.ContainsKey('Confirm')) { $arguments.Confirm = $false }
+                    if ($own.validation -like 'Asks*') { $arguments.Force = $true }
                     @{ Command = $Command; Object = $missing[$i]; Class = $names[$i]; Parameter = $byValue ? $parameter.Name : ''; Arguments = $arguments }
                 }
             }

@@ -100,19 +100,9 @@ Describe 'A cmdlet that waits' {
 Describe 'The arguments of a cmdlet that waits' {
     BeforeEach { $null = Start-SimulatedCluster $scenario -Clock virtual }
 
-    It 'does not take the local node for <_>' -ForEach 'Suspend-ClusterNode -Name $null', 'Get-Cluster | Suspend-ClusterNode' {
+    It 'does not take the local node for <_>' -ForEach 'Stop-ClusterNode -Name $null', 'Get-Cluster | Suspend-ClusterNode' {
         { & ([scriptblock]::Create("$_ -ErrorAction Stop")) } | Should -Throw '*needs a name*'
         Get-ClusterNode | Where-Object State -NE Up | Should -BeNullOrEmpty
-    }
-
-    It 'takes $null as not given' {
-        $owner = (Get-ClusterGroup Files).OwnerNode.Name
-        (Move-ClusterGroup Files -Node $null -ErrorAction Stop).OwnerNode.Name | Should -Not -Be $owner
-        (Suspend-ClusterNode NODE1 -TargetNode $null -ErrorAction Stop).State | Should -Be Paused
-    }
-
-    It 'adds no node for an empty list' {
-        Add-ClusterNode -Name @() -ErrorAction Stop | Should -BeNullOrEmpty
     }
 
     It 'takes a host for a node that has left' {

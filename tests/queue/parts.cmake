@@ -61,7 +61,7 @@ endblock()
 
 # --- PowerShell.  Each process costs seconds, so a part has many files. ---
 # The files that tools/test leaves to --full.
-string(JOIN | slow_names agreement assertions collector collector_problems console course empty_arguments help missing_objects module_start
+string(JOIN | slow_names agreement assertions collector collector_problems confirmations console course empty_arguments help missing_objects module_start
   parity real_cluster_job rehears[a-z_]* replaceable_modules stand_ins_in_suites tutorials used_arguments
   windows_update)
 file(GLOB pester_files ${root}/tests/powershell/*.Tests.ps1)

@@ -165,9 +165,9 @@ function(write_catalog_tables)
   foreach(path IN LISTS paths)
     catalog_rows(${path} " ")
     foreach(row IN LISTS rows)
-      if(NOT row MATCHES "^([A-Za-z0-9-]+),([A-Za-z0-9]+),${cell},${skip},([0-9]*),${skip},${skip},${cell},${skip},${cell},${skip},(NotNull|NotNullOrEmpty)?$")
+      if(NOT row MATCHES "^([A-Za-z0-9-]+),([A-Za-z0-9]+),${cell},${skip},([0-9]*),${skip},${skip},${cell},${skip},${cell},${skip},(NotNull|NotNullOrEmpty|Asks[A-Za-z]*)?$")
         catalog_refuse("expected cmdlet,parameter,type,mandatory,position,pipeline,sets,aliases,modelled,scenario,note,validation, "
-          "where validation is NotNull, NotNullOrEmpty or empty")
+          "where validation is NotNull, NotNullOrEmpty, a value of Confirmation.Rule or empty")
       elseif(DEFINED names_of_${CMAKE_MATCH_1})
         catalog_add(${CMAKE_MATCH_1} ${CMAKE_MATCH_2} "${CMAKE_MATCH_5}" "${CMAKE_MATCH_3}"
           "${CMAKE_MATCH_4}" "${CMAKE_MATCH_6}")

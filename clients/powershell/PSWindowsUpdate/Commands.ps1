@@ -61,7 +61,7 @@ function Get-WindowsUpdate {
             $offered = [Wsfcsim.HostUpdates]::Send($PSCmdlet, 'Get-WindowsUpdate', $name)
             $wanted = @(foreach ($update in $offered) { if (IsWanted $update $PSBoundParameters) { $update } })
             if (-not $downloads) { $wanted; continue }
-            $accepted = @($wanted.Where({ $PSCmdlet.ShouldProcess($name, $_.Title) }))
+            $accepted = @($wanted.Where({ [Wsfcsim.Unattended]::ShouldProcess($PSCmdlet, $name, $_.Title) }))
             if (-not $accepted) { continue }
             if ($installs -and $accepted.Count -lt $offered.Count) {
                 [Wsfcsim.Gaps]::Record('Feature', 'installing only some of the updates of a host')

@@ -25,7 +25,7 @@ function Invoke-WUJob {
         if ($TriggerAtStart) { $task.Trigger = ScheduledTasks\New-ScheduledTaskTrigger -AtStartup }
         elseif ($TriggerDate) { $task.Trigger = ScheduledTasks\New-ScheduledTaskTrigger -Once -At $TriggerDate }
         foreach ($name in [Wsfcsim.HostUpdates]::Targets($PSCmdlet, $ComputerName)) {
-            if (-not $PSCmdlet.ShouldProcess($name, 'Invoke WU job')) { continue }
+            if (-not [Wsfcsim.Unattended]::ShouldProcess($PSCmdlet, $name, 'Invoke WU job')) { continue }
             $registered = ScheduledTasks\Register-ScheduledTask @task -CimSession $name
             if ($RunNow) { $registered | ScheduledTasks\Start-ScheduledTask }
         }

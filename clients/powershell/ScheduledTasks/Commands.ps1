@@ -149,7 +149,7 @@ function Unregister-ScheduledTask {
     }
     process {
         foreach ($task in $InputObject ?? (FindTask -Caller $PSCmdlet -Computers $CimSession -Names $TaskName -Paths $TaskPath)) {
-            if ($PSCmdlet.ShouldProcess($task.URI)) {
+            if ([Wsfcsim.Unattended]::ShouldProcess($PSCmdlet, $task.URI, 'Unregister-ScheduledTask')) {
                 (TasksOf $task.ComputerName).Remove($task.URI)
                 if ((LastRun $task).Id) { (RunsOf $task.ComputerName).Remove($task.URI) }
             }

@@ -79,7 +79,8 @@ namespace Wsfcsim
         /// <summary>
         /// Builds cmdlet parameters from the "-Parameter source" pairs of methods.csv. A source is a property of the
         /// instance ($Name), a test of an argument (DrainType=1), an argument with an optional default (TimeOut|0), or
-        /// true for a switch. Parameters without a value are omitted.
+        /// true for a switch. Parameters without a value are omitted. So is an empty argument whose default is empty
+        /// (TargetNode|), which the cmdlet would refuse.
         /// </summary>
         private static Dictionary<string, object> Parameters(
             string[] words,
@@ -102,7 +103,8 @@ namespace Wsfcsim
                     : arguments.TryGetValue(absent[0], out object given) ? given
                     : absent.Length > 1 ? absent[1]
                     : null;
-                if (value != null && !false.Equals(value))
+                bool isLeftOut = source.EndsWith("|", StringComparison.Ordinal) && value is "" or Array { Length: 0 };
+                if (value != null && !false.Equals(value) && !isLeftOut)
                     parameters.Add(words[i].Substring(1), value);
             }
             return parameters;

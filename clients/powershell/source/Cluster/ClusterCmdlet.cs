@@ -212,6 +212,15 @@ namespace Wsfcsim
         /// <summary>Whether the real cmdlet has -WhatIf and -Confirm.</summary>
         internal virtual bool Asks => false;
 
+        /// <summary>The question that the real cmdlet asks without -Force, or null.</summary>
+        internal virtual Confirmation Confirmation => null;
+
+        internal bool IsConfirmed(string target) => Confirmation?.IsGiven(this, target) != false;
+
+        // This replaces the method of Cmdlet, so that no handler can leave out the question of -Force.
+        internal new bool ShouldProcess(string target) =>
+            Unattended.Ask(this, "-Confirm:$false", () => base.ShouldProcess(target)) && IsConfirmed(target);
+
         /// <summary>The piped or named resources, without those that -WhatIf or -Confirm excludes.</summary>
         internal IEnumerable<ClusterResource> Resources(string parameter)
         {

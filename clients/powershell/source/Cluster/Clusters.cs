@@ -1,5 +1,4 @@
 // Cmdlets about the cluster as a whole.
-using System;
 using System.Collections.Generic;
 using System.IO;
 using System.Linq;
@@ -14,11 +13,7 @@ namespace Wsfcsim
         internal static void New(ClusterCmdlet cmdlet)
         {
             string node = cmdlet.Texts("Node") != null ? "" : " -Node " + Lines.Quote(Library.Computer);
-            // Scripts pass empty variables for the lists that they do not need.
-            string[] empty = Array.FindAll(new[] { "StaticAddress", "IgnoreNetwork" }, name =>
-                !(cmdlet.Texts(name)?.Count > 0)
-            );
-            Lines.Send(cmdlet, "New-Cluster" + node + Lines.ArgumentsWithValues(cmdlet, empty));
+            Lines.Send(cmdlet, "New-Cluster" + node + Lines.ArgumentsWithValues(cmdlet));
             ClusterHandle.Forget();
             cmdlet.WriteObject(new Cluster(null));
         }

@@ -65,9 +65,7 @@ namespace Wsfcsim
                 : cmdlet.Texts(key);
             string arguments = Lines.ArgumentsWithValues(cmdlet, key, "VMId", "Reason");
             names ??= new[] { isLocal ? Library.Computer : null };
-            if (!TakesComputers(cmdlet)) // there may be no computer left to add
-                names = names.DefaultIfEmpty();
-            cmdlet.Each(names.Select(name => TargetOf(cmdlet, key, name)), target =>
+            cmdlet.Each(names.DefaultIfEmpty().Select(name => TargetOf(cmdlet, key, name)), target =>
             {
                 string? name = target?.ToString();
                 if (name == null && cmdlet.Piped.Length > 0 && !cmdlet.Has("Group"))
@@ -75,7 +73,10 @@ namespace Wsfcsim
                         $"{cmdlet.CmdletName} needs a name: -{key}.",
                         ClusApi.InvalidParameter
                     );
-                if (name == null || !cmdlet.Asks || cmdlet.ShouldProcess(name))
+                bool isMember = target is ClusterObject && !TakesComputers(cmdlet);
+                if (isMember && cmdlet.Confirmation?.IsDue(cmdlet, name) == true) // no question about a wrong name
+                    ClusterCmdlet.CheckExists((ClusterObject)target!);
+                if (name != null && cmdlet.Asks ? cmdlet.ShouldProcess(name) : cmdlet.IsConfirmed(name))
                     run(name, cmdlet.CmdletName + (name == null ? "" : $" -{key} {Lines.Quote(name)}") + arguments);
             });
         }

@@ -22,9 +22,11 @@ namespace Wsfcsim
             ?.GetField("_externalUI", RunningScript.AnyMember);
 
         private readonly PSHostUserInterface? _real; // a remote block has none
+        private readonly Exception? _refusal;
         private string _written = "";
 
-        private QuestioningHost(PSHostUserInterface? real) => _real = real;
+        private QuestioningHost(PSHostUserInterface? real, Exception? refusal = null) =>
+            (_real, _refusal) = (real, refusal);
 
         public override PSHostRawUserInterface? RawUI => _real?.RawUI;
         public override bool SupportsVirtualTerminal => _real?.SupportsVirtualTerminal == true;
@@ -55,6 +57,21 @@ namespace Wsfcsim
             var real = External?.GetValue(outer) as PSHostUserInterface;
             if (real is not QuestioningHost && (real != null || Question.AreAnswered))
                 External?.SetValue(outer, new QuestioningHost(real));
+        }
+
+        /// <summary>Calls `ask`. If that offers a choice, `refusal` is thrown, and no input is read.</summary>
+        internal static bool WithoutChoices(PSHostUserInterface outer, Exception refusal, Func<bool> ask)
+        {
+            var real = External?.GetValue(outer) as PSHostUserInterface;
+            External?.SetValue(outer, new QuestioningHost(real, refusal));
+            try
+            {
+                return ask();
+            }
+            finally
+            {
+                External?.SetValue(outer, real);
+            }
         }
 
         /// <summary>Makes $Host.UI.RawUI.ReadKey() a question.</summary>
@@ -130,6 +147,8 @@ namespace Wsfcsim
             int defaultChoice
         )
         {
+            if (_refusal != null)
+                throw _refusal;
             List<string> labels = choices.Select(choice => choice.Label).ToList();
             int IndexOf(string answer) =>
                 answer == ""

@@ -14,7 +14,7 @@ namespace Wsfcsim
 
         internal static void Invoke(ClusterCmdlet cmdlet)
         {
-            if (IsConfirmed(cmdlet, "Update the nodes of the cluster, and restart them if necessary?"))
+            if (IsWanted(cmdlet))
                 Forward.Write(cmdlet, WaitingLine.Run(cmdlet, Line(cmdlet)), nodes =>
                     nodes.SelectMany(node => Notify(node, "Waiting", "RunStartTime")).Concat(nodes.SelectMany(TurnOf))
                 );
@@ -22,7 +22,7 @@ namespace Wsfcsim
 
         internal static void Stop(ClusterCmdlet cmdlet)
         {
-            if (IsConfirmed(cmdlet, "Cancel the updating run?"))
+            if (IsWanted(cmdlet))
                 Forward.Write(cmdlet, WaitingLine.Run(cmdlet, Line(cmdlet)), _ => Array.Empty<object>());
         }
 
@@ -61,9 +61,8 @@ namespace Wsfcsim
 
         // --- parameters ---
 
-        private static bool IsConfirmed(ClusterCmdlet cmdlet, string question) =>
-            cmdlet.ShouldProcess(cmdlet.Value<string>("ClusterName") ?? "the cluster")
-            && (cmdlet.IsOn("Force") || cmdlet.ShouldContinue(question, cmdlet.CmdletName));
+        private static bool IsWanted(ClusterCmdlet cmdlet) =>
+            cmdlet.ShouldProcess(cmdlet.Value<string>("ClusterName") ?? "the cluster");
 
         private static string Line(ClusterCmdlet cmdlet, params string[] except)
         {
