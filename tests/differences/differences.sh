@@ -53,11 +53,11 @@ expect 0 'the simulation ignores them: group property ResiliencyPeriod; Set-VMPr
 # The shell: undo counts nothing again, and neither does a server's client.
 lines='(Get-Cluster).BlockCacheSize = 7\nadvance 1s\nSuspend-ClusterNode A\nundo\nshow gaps\n'
 expect 0 'BlockCacheSize +1$' sh -c "printf '$lines' | '$wsfcsim' shell cluster.scn"
-expect 0 'BlockCacheSize +1$' "$wsfcsim" serve cluster.scn --allow-gap 'the next preferred owner*' -- sh -c "printf '$lines' | '$wsfcsim' shell"
+expect 0 'BlockCacheSize +1$' "$wsfcsim" serve cluster.scn -- sh -c "printf '$lines' | '$wsfcsim' shell"
 
 # A difference that no request causes is counted once.
 failover='Set-ClusterOwnerNode -Group WEB -Owners B,A,C\nfault host A crash\n'
 lines="${failover}advance 1h\nSuspend-ClusterNode C\nundo\nadvance 1s\nshow gaps\n"
 expect 0 'after a node failure +1$' sh -c "printf '$lines' | '$wsfcsim' shell cluster.scn"
-expect 0 'after a node failure +1$' "$wsfcsim" serve cluster.scn -- sh -c "printf '$lines' | '$wsfcsim' shell"
+expect 0 'after a node failure +1$' "$wsfcsim" serve cluster.scn --allow-gap 'the next preferred owner*' -- sh -c "printf '$lines' | '$wsfcsim' shell"
 exit $((bad > 0))

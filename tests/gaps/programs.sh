@@ -72,10 +72,13 @@ expect 1 'at end.scn:4$' ending 'clear gaps' '(Get-ClusterGroup SQL01).Resilienc
 expect 0 'not modelled' ending 'task "Keep SQL01 online."' "$check"
 expect 1 'the run fails' run --db t.db
 expect 1 'the run fails' run --db t.db --continue
-as_real() { wsfcsim run "$1" --backend win32 --library "$build/libclusapi.so.0" --allow-changes; }
+as_real() { wsfcsim run "$@" --backend win32 --library "$build/libclusapi.so.0" --allow-changes; }
 if [ -f "$build/libclusapi.so.0" ]; then
   expect 1 'the run fails' as_real t.scn
   expect 0 'not modelled' as_real shows.scn
+  # At this level, restoring the cluster first tries a function that is too new.
+  printf '%s\n' 'level 2008 R2' 'include lab.scn' 'Move-ClusterGroup SQL01 -Node NODE2 | Out-Null' "$check" >old.scn
+  expect 0 '1 passed' as_real old.scn --restore
 fi
 
 # --- a refused line of the set-up ---

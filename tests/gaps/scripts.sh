@@ -70,7 +70,7 @@ expect 0 'not modelled' only_listing plain </dev/null
 
 # --- more gaps than the list shows; their names have characters that a shell or a pattern reads ---
 : >rows
-printf '%s\n' 'Import-Module Wsfcsim' '1..30 | ForEach-Object { try { & "Get-It$_''''s;[a]*" } catch { } }' >t.ps1
+printf '%s\n' 'Import-Module Wsfcsim' '1..30 | ForEach-Object { try { & "Get-It$_$([char]39)s;[a]*" } catch { } }' >t.ps1
 cross 1 session </dev/null
 expect 0 'and 10 more' cat failed
 

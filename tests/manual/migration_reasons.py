@@ -15,6 +15,8 @@ from pathlib import Path
 
 from migration_page import CLUSTER, RESOURCE, ROOT, START, run, wsfcsim
 
+os.environ["WSFCSIM_ALLOW_GAP"] = "files of VMs on an SMB share"  # the rows with a storage migration
+
 VM = RESOURCE.strip('"')
 
 
@@ -141,7 +143,6 @@ def call(
     Path("lab.scn").write_text("\n".join([*CLUSTER, ""]))
     script = "\n".join(["advance 1s", *lines])
     settings = {"WSFCSIM_SCENARIO": "lab.scn", "WSFCSIM_EXPLAIN": "1", "WSFCSIM_CLOCK": "virtual", "WSFCSIM_CALL": "0"}
-    settings["WSFCSIM_ALLOW_GAP"] = "files of VMs on an SMB share"
     done = subprocess.run(
         [sys.argv[2], script, kind, target, node, access, str(flags), data.hex()],
         env={**os.environ, **settings},

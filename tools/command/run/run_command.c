@@ -306,7 +306,7 @@ static struct scenario_result play(struct run *run, const char *path,
     run->options.on_output = timeline_output;
   }
   if (run->options.elsewhere != NULL)
-    run_gaps_tell_library(&run->gaps, file);
+    run_gaps_watch_library(&run->gaps, file, &run->options);
   return (run->explain   ? explained_run
           : run->connect ? connected_run
                          : scenario_run)(path, file, &run->options);

@@ -27,12 +27,23 @@ static void set_rule_of_library(enum gap_rule rule) {
   (void)uv_os_setenv(GAP_STRICT_VARIABLE, values[rule]);
 }
 
+/* Only the file's own lines count, and not the calls that examine or restore the cluster. */
+static bool execute_judged(void *context, struct scenario *scenario, const char *line) {
+  const struct run_gaps *gaps = context;
+  set_rule_of_library(gaps->policy.rule);
+  bool ok = scenario_execute(scenario, line);
+  set_rule_of_library(GAPS_ARE_LISTED);
+  return ok;
+}
+
 /* A real cluster leaves out `clear gaps`, so the library cannot erase them for the file. */
-void run_gaps_tell_library(const struct run_gaps *gaps, const struct scenario_file *file) {
-  struct gap_policy policy = gaps->policy;
-  if (!is_test(file) || gap_command_of(file->commands[file->count - 1].text) == GAP_COMMAND_CLEAR)
-    gap_policy_only_list(&policy);
-  set_rule_of_library(policy.rule);
+void run_gaps_watch_library(struct run_gaps *gaps, const struct scenario_file *file,
+                            struct scenario_options *options) {
+  bool is_judged =
+      is_test(file) && gap_command_of(file->commands[file->count - 1].text) != GAP_COMMAND_CLEAR;
+  set_rule_of_library(GAPS_ARE_LISTED);
+  options->execute = is_judged ? execute_judged : NULL;
+  options->context = gaps;
 }
 
 void run_gaps_end(const struct run_gaps *gaps) {

@@ -14,7 +14,8 @@ struct run_gaps {
 int run_gaps_begin(struct run_gaps *gaps);
 
 /* Tells a simulator that plays the real cluster whether the next file's gaps fail the run. */
-void run_gaps_tell_library(const struct run_gaps *gaps, const struct scenario_file *file);
+void run_gaps_watch_library(struct run_gaps *gaps, const struct scenario_file *file,
+                            struct scenario_options *options);
 
 /* Lists the gaps of a file that has run. If they fail it, this returns true and adds the reason to
  * the result's report. */
