@@ -50,7 +50,7 @@ endfunction()
 set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree
   WsfcsimWriteValidationReport WsfcsimIsAttached WsfcsimDriveClock WsfcsimActForModules WsfcsimGaps WsfcsimNoteGap
   WsfcsimFindPlacesWith WsfcsimJudgeGapsBy WsfcsimObserveCalls WsfcsimCommandEx WsfcsimRefusesProgram
-  WsfcsimRun WsfcsimReason WsfcsimCreateEventPort WsfcsimFailCalls WsfcsimCallCount)
+  WsfcsimRun WsfcsimReason WsfcsimCreateEventPort WsfcsimFailCalls WsfcsimCallCount WsfcsimWatchCommand)
 set(resutils_names "")
 if(NOT WIN32)
   list(APPEND clusapi_names GetLastError SetLastError) # kernel32's on Windows

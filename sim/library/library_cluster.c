@@ -38,19 +38,20 @@ static struct {
   struct library_choice choice; /* allocated; what library_choose() was given */
   bool chosen;                  /* or else the environment says it */
   struct library_opened cluster;
-  uint32_t status;          /* why there is no cluster */
-  uint32_t refusal;         /* why the last call could not be kept */
-  bool unusable;            /* there is no lock either */
-  bool orphan;              /* forked from the process whose database it is */
-  uint64_t speed;           /* percent of the wall clock; 0: virtual */
-  bool sleeps;              /* virtual time, and the time that the program slept */
-  uint64_t call_cost;       /* microseconds of virtual time */
-  uint64_t last_call;       /* when one ended, on the wall clock, nanoseconds */
-  unsigned paused_lines;    /* lines that use the world, but have released the lock */
-  bool ended;               /* the process ends */
-  uint64_t started;         /* on the wall clock, nanoseconds */
-  uint64_t started_here;    /* the cluster's time then, microseconds */
-  struct live_story *story; /* NULL unless WSFCSIM_EXPLAIN asks for it */
+  uint32_t status;           /* why there is no cluster */
+  uint32_t refusal;          /* why the last call could not be kept */
+  bool unusable;             /* there is no lock either */
+  bool orphan;               /* forked from the process whose database it is */
+  uint64_t speed;            /* percent of the wall clock; 0: virtual */
+  bool sleeps;               /* virtual time, and the time that the program slept */
+  uint64_t call_cost;        /* microseconds of virtual time */
+  uint64_t last_call;        /* when one ended, on the wall clock, nanoseconds */
+  struct watched_line *jobs; /* those of the paused lines that have WATCH_JOB */
+  unsigned paused_lines;     /* lines that use the world, but have released the lock */
+  bool ended;                /* the process ends */
+  uint64_t started;          /* on the wall clock, nanoseconds */
+  uint64_t started_here;     /* the cluster's time then, microseconds */
+  struct live_story *story;  /* NULL unless WSFCSIM_EXPLAIN asks for it */
   const struct clusapi_table *telling_table; /* NULL without a story */
 } library = {.once = UV_ONCE_INIT};
 
@@ -177,6 +178,7 @@ static void after_fork(void) {
 static void in_forked(void) {
   library.orphan = library.orphan || library.cluster.database != NULL;
   library.paused_lines = own_paused_lines;
+  library.jobs = NULL;
   library_lock_forget_waiters();
   library_await_forked();
   program_threads_forked();
@@ -515,6 +517,8 @@ struct watched_line {
   const struct line_watcher *watcher;
   char progress[SCENARIO_PROGRESS_SIZE];
   const char *why_stopped; /* NULL while the line goes on */
+  uint64_t deadline;       /* of a job's wait */
+  struct watched_line *next_job;
 };
 
 struct paused_line library_pause_line(void) {
@@ -542,19 +546,35 @@ uint32_t library_resume_line(struct paused_line paused) {
   return status;
 }
 
+static bool follows_wall_clock(const struct watched_line *line) {
+  enum line_watch watch = line->watcher->watch;
+  return library.speed > 0 && (watch == WATCH_CHANGES || watch == WATCH_EVERY_WAIT);
+}
+
 /* The callback and other threads may use the cluster meanwhile. */
 static void call_back(struct watched_line *line) {
-  bool follows_wall_clock = library.speed > 0;
+  bool rests = follows_wall_clock(line);
+  if (line->watcher->watch == WATCH_EVERY_JUMP)
+    start_clock(); /* the line has made it jump */
   struct paused_line paused = library_pause_line();
   if (paused.status == WIN32_SUCCESS &&
       !line->watcher->goes_on(line->watcher->context, line->progress))
     line->why_stopped = LINE_ABANDONED;
-  if (follows_wall_clock)
+  if (rests)
     uv_sleep(CALLBACK_PAUSE_MS);
   (void)library_lock();
   uint32_t status = library_resume_line(paused);
   if (status != WIN32_SUCCESS)
     line->why_stopped = win32_status_sentence(status);
+}
+
+/* A job's wait can time out between two events. */
+static uint64_t next_callback_time(const struct world *world) {
+  uint64_t time = world_next_time(world);
+  for (const struct watched_line *job = library.jobs; job != NULL; job = job->next_job)
+    if (job->deadline > world_now(world) && job->deadline < time)
+      time = job->deadline;
+  return time;
 }
 
 static enum world_run wait_and_call_back(void *context, struct world *world, uint64_t deadline,
@@ -567,9 +587,34 @@ static enum world_run wait_and_call_back(void *context, struct world *world, uin
     if (end != WORLD_TIME_UP || until >= deadline)
       return end;
     call_back(line);
-    until = library.speed > 0 ? time_by_wall_clock() : world_next_time(world);
+    until = follows_wall_clock(line) ? time_by_wall_clock() : next_callback_time(world);
   }
   world_keep_together(world, false);
+  return WORLD_STOPPED;
+}
+
+static void pause_job(struct watched_line *line) {
+  line->next_job = library.jobs;
+  library.jobs = line;
+  call_back(line);
+  struct watched_line **link = &library.jobs;
+  while (*link != line)
+    link = &(*link)->next_job;
+  *link = line->next_job;
+}
+
+static enum world_run wait_as_job(void *context, struct world *world, uint64_t deadline,
+                                  world_condition *condition, void *condition_context) {
+  struct watched_line *line = context;
+  line->deadline = deadline;
+  while (line->why_stopped == NULL) {
+    if (condition != NULL && condition(world, condition_context))
+      return WORLD_MET;
+    if (world_now(world) >= deadline)
+      return WORLD_TIME_UP;
+    world_keep_together(world, false); /* the script's other commands must be committed */
+    pause_job(line);
+  }
   return WORLD_STOPPED;
 }
 
@@ -577,9 +622,13 @@ static enum world_run wait_and_call_back(void *context, struct world *world, uin
 void library_command(const char *text, const struct line_watcher *watcher,
                      struct world_line *answer) {
   struct watched_line line = {.watcher = watcher};
-  const struct scenario_host host = {
-      .context = &line, .wait = wait_and_call_back, .progress = line.progress, .is_local = true};
-  bool is_watched = watcher != NULL && scenario_line_effect(text) == LINE_CHANGES;
+  bool is_job = watcher != NULL && watcher->watch == WATCH_JOB;
+  const struct scenario_host host = {.context = &line,
+                                     .wait = is_job ? wait_as_job : wait_and_call_back,
+                                     .progress = line.progress,
+                                     .is_local = true};
+  bool is_watched = watcher != NULL &&
+                    (watcher->watch != WATCH_CHANGES || scenario_line_effect(text) == LINE_CHANGES);
   struct library_await await;
   library_await_note_user();
   const struct scenario_host *await_host = library_await_host(&await, text);

@@ -5,6 +5,7 @@
 #include "sim/library/library_server.h"
 #include "sim/library/program_line.h"
 #include "sim/library/wsfcsim.h"
+#include "sim/remote/calling_thread.h"
 #include "sim/remote/remote_clusapi.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/text/json_writer.h"
@@ -106,8 +107,19 @@ static bool ask_program(void *context, const char *progress) {
 }
 
 char *WINAPI WsfcsimCommandEx(const char *line, WSFCSIM_WAIT_CALLBACK callback, void *context) {
-  const struct line_watcher watcher = {ask_program, &(struct program_callback){callback, context}};
+  const struct line_watcher watcher = {ask_program, &(struct program_callback){callback, context},
+                                       WATCH_CHANGES};
   return run_command(line, callback != NULL ? &watcher : NULL);
+}
+
+/* Only for the PowerShell modules.  `watch` is an enum line_watch. */
+char *WINAPI WsfcsimWatchCommand(const char *line, WSFCSIM_WAIT_CALLBACK callback, DWORD watch);
+char *WINAPI WsfcsimWatchCommand(const char *line, WSFCSIM_WAIT_CALLBACK callback, DWORD watch) {
+  const struct line_watcher watcher = {ask_program, &(struct program_callback){callback, NULL},
+                                       (enum line_watch)watch};
+  if (watch == WATCH_JOB)
+    calling_thread_become_helper();
+  return run_command(line, callback != NULL && watch <= WATCH_JOB ? &watcher : NULL);
 }
 
 char *WINAPI WsfcsimGaps(void) {

@@ -18,6 +18,10 @@
 /* Whether another thread called this function last.  It is false the first time. */
 bool calling_thread_has_changed(void);
 
+/* From now on, this thread counts as whichever thread called last.  It must only run while that one
+ * waits for it. */
+void calling_thread_become_helper(void);
+
 enum { CANCEL_NOT_DEFERRED = -1 };
 
 /* Like pthread_setcancelstate(), but it returns the earlier state. */

@@ -59,6 +59,8 @@ enum {
   REQUEST_BESIDE_THREADS = 1024, /* more than one thread of the client has made calls */
   REQUEST_OF_MODULES = 2048,     /* see remote_clusapi_act_for_modules() */
   REQUEST_OTHER_THREAD = 4096,   /* see remote_clusapi_user_flags() */
+  REQUEST_WATCHES_SLEEP = 8192,  /* REQUEST_WATCHED also applies to `advance` */
+  REQUEST_OF_JOB = 16384,        /* see WATCH_JOB */
 };
 
 /* Flags of an answer. */

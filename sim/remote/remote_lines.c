@@ -38,6 +38,13 @@ static bool write_files(struct remote_answer *answer, struct text *reasons) {
   return written;
 }
 
+static uint32_t flags_of_watcher(const struct line_watcher *watcher) {
+  static const uint32_t flags[] = {[WATCH_EVERY_WAIT] = REQUEST_WATCHES_SLEEP,
+                                   [WATCH_EVERY_JUMP] = REQUEST_WATCHES_SLEEP,
+                                   [WATCH_JOB] = REQUEST_OF_JOB};
+  return watcher == NULL ? 0 : REQUEST_WATCHED | flags[watcher->watch];
+}
+
 static void exchange_line(enum remote_request kind, uint32_t flags, const char *text,
                           const struct line_watcher *watcher, struct remote_answer *answer) {
   struct text request = {0}, reply = {0};
@@ -45,7 +52,7 @@ static void exchange_line(enum remote_request kind, uint32_t flags, const char *
   *answer = (struct remote_answer){0};
   frame_begin(&request);
   frame_put_u32(&request, kind);
-  frame_put_u32(&request, flags | REQUEST_TAKES_FILES | (watcher != NULL ? REQUEST_WATCHED : 0));
+  frame_put_u32(&request, flags | REQUEST_TAKES_FILES | flags_of_watcher(watcher));
   frame_put_string(&request, text);
   frame_end(&request);
   uint32_t status = remote_exchange(&request, kind != REQUEST_LINE, watcher, &reply, error);

@@ -40,10 +40,20 @@ struct scenario_host;
 void world_line_run_with(struct world *world, const char *line, const struct scenario_host *host,
                          struct world_line *answer);
 
+/* Which waits call a client back.  The PowerShell modules have these numbers too. */
+enum line_watch {
+  WATCH_CHANGES,    /* those of a line that changes the cluster; they follow a real clock */
+  WATCH_EVERY_WAIT, /* also that of `advance`, and without a server that of `await` */
+  WATCH_EVERY_JUMP, /* the same waits; without a server they make any clock jump */
+  /* The line is a job's.  It lets no time pass, and calls back again at once until others have. */
+  WATCH_JOB,
+};
+
 /* A client that is called back while its line waits.  It returns false to abandon the wait. */
 struct line_watcher {
   bool (*goes_on)(void *context, const char *progress);
   void *context;
+  enum line_watch watch;
 };
 
 #define LINE_ABANDONED "the wait was abandoned; what the command has begun goes on"

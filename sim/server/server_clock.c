@@ -123,7 +123,7 @@ static void update_plan(struct server *server) {
   server->plan.deadline = server->plan.wall_deadline = NEVER;
   size_t waits = 0;
   for (const struct server_wait *wait = server->waits; wait != NULL; wait = wait->next) {
-    waits++;
+    waits += !wait->is_job;
     server->plan.deadline = least(server->plan.deadline, wait->deadline);
     server->plan.has_driver = server->plan.has_driver || wait_makes_jump(server, wait);
   }
@@ -146,7 +146,7 @@ static void update_plan(struct server *server) {
  * script.  Without one, there may be no further request that takes them. */
 static void record_differences(struct server *server) {
   struct text lines = {0};
-  if (server->waits != NULL && !server->replaying)
+  if (server_has_wait(server) && !server->replaying)
     return;
   gap_lines_of_differences(server->world, &lines);
   if (lines.used > 0 && !server->replaying)

@@ -97,6 +97,7 @@ static void execute(void *context) {
       .progress = line->wait.progress != NULL ? line->progress : NULL,
       .lines_without_task = of_script ? &line->wait.client->lines_without_task : NULL,
       .turn = line->wait.turn,
+      .runs_scenario = of_script,
       .has_dlls = line->server->dlls != NULL,
       .hosts_follow = (line->flags & REQUEST_HOSTS_FOLLOW) != 0,
       .others_act = (!of_script && !line->wait.jumps) || line->server->dlls != NULL};
@@ -228,6 +229,16 @@ static bool gives_turns(const struct server *server) {
   return !server->replaying && server->options.jump_limit == NULL && server->dlls == NULL;
 }
 
+static void watch_if_asked(struct server_line *line) {
+  bool is_watched_sleep = line->effect == LINE_SLEEPS && (line->flags & REQUEST_WATCHES_SLEEP) != 0;
+  if ((line->flags & REQUEST_WATCHED) == 0 || (line->effect != LINE_CHANGES && !is_watched_sleep))
+    return;
+  line->wait.progress = line->progress;
+  line->wait.is_job = (line->flags & REQUEST_OF_JOB) != 0;
+  if (line->wait.is_job)
+    line->wait.drive = DRIVES_NEVER;
+}
+
 void server_line(struct server *server, struct server_client *client, uint32_t flags,
                  const char *text, uint64_t entry, struct server_receiver *receiver) {
   struct server_line *line = calloc(1, sizeof *line + strlen(text) + 1);
@@ -259,8 +270,7 @@ void server_line(struct server *server, struct server_client *client, uint32_t f
   line->turn.shared = &server->shared;
   if (awaits_others && gives_turns(server))
     line->wait.turn = &line->turn;
-  if ((flags & REQUEST_WATCHED) != 0 && line->effect == LINE_CHANGES)
-    line->wait.progress = line->progress;
+  watch_if_asked(line);
   line->is_told = live_story_before_line(server->story, line->text);
   bool changed = start_or_take_back(server, line, &waits);
   record(server, line, changed, waits);

@@ -41,6 +41,7 @@ struct server_wait {
   bool is_line;
   bool follows_steps;   /* is_met() is asked after every step, as for a line */
   bool only_waits;      /* `advance` or `await` */
+  bool is_job;          /* its client goes on working; see WATCH_JOB */
   bool jumps;           /* with any clock */
   bool blocks_client;   /* a call that waits in the only thread of its client that makes calls */
   const char *progress; /* of a line whose client is called back; else NULL */

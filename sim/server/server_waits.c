@@ -18,7 +18,7 @@ void server_park(struct server *server, struct server_wait *wait) {
   wait->wall_deadline = wait->deadline == NEVER ? NEVER
                                                 : server_wall_time(server) +
                                                       (wait->deadline - world_now(server->world));
-  wait->client->waits++;
+  wait->client->waits += !wait->is_job;
   wait->client->held_until = 0;
   if (wait->receiver != NULL)
     wait->receiver->wait = wait;
@@ -30,7 +30,7 @@ void server_end_wait(struct server *server, struct server_wait *wait, enum wait_
   while (*link != wait)
     link = &(*link)->next;
   *link = wait->next;
-  wait->client->waits--;
+  wait->client->waits -= !wait->is_job;
   if (wait->receiver != NULL)
     wait->receiver->wait = NULL;
   if (end == WAIT_CLIENT_GONE)
@@ -79,6 +79,10 @@ void server_wait_on(struct server *server, struct server_receiver *receiver) {
   struct server_wait *wait = receiver->wait;
   if (wait == NULL || !wait->is_reported)
     return;
+  if (wait->is_job) { /* its client only asks whether it has ended */
+    receiver->on_progress(receiver->context, wait->progress);
+    return;
+  }
   wait->is_reported = false;
   wait->wall_deadline = server_wall_time(server) + REPORT_INTERVAL;
   wait->client->held_until = 0;
@@ -132,7 +136,10 @@ bool server_has_endless_wait(const struct server *server) {
 }
 
 bool server_has_wait(const struct server *server) {
-  return server->waits != NULL;
+  const struct server_wait *wait = server->waits;
+  while (wait != NULL && wait->is_job)
+    wait = wait->next;
+  return wait != NULL;
 }
 
 bool server_wait_drives(const struct server *server, const struct server_wait *wait) {

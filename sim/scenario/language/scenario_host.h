@@ -31,9 +31,10 @@ struct scenario_host {
    */
   size_t *lines_without_task;
   struct others_turn *turn; /* optional; see others_turn.h */
-  bool is_local;     /* the client is this process, so commands write their files themselves */
-  bool others_act;   /* `await` goes on waiting when the cluster is idle */
-  bool has_dlls;     /* real resource DLLs answer for some resources */
+  bool is_local;      /* the client is this process, so commands write their files themselves */
+  bool others_act;    /* `await` goes on waiting when the cluster is idle */
+  bool runs_scenario; /* the client sends the lines of a scenario file */
+  bool has_dlls;      /* real resource DLLs answer for some resources */
   bool hosts_follow; /* later lines of the client's scenario declare hosts, which checks may name */
   /* What the user types to list the commands; NULL: "wsfcsim help commands". */
   const char *list_command;
