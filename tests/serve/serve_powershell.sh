@@ -39,7 +39,7 @@ if wsfcsim serve --http 127.0.0.1:0 -- true 2>/dev/null; then
     'wsfcsim powershell --unconfined -- -NoProfile -File "$0" && wsfcsim lab grade work.txt --labs move.scn' "$root/tests/serve/watched_lab.ps1"
 fi
 
-for tests in cmdlets cim sides waiting; do
+for tests in cmdlets cim sides waiting jobs; do
   wsfcsim serve -- sh "$root/tests/powershell/powershell.sh" "$root" "$WSFCSIM_LIBRARY" "$tools" "$root/tests/powershell/$tests.Tests.ps1"
   case $? in
     0) ;;

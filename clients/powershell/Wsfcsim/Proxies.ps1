@@ -134,7 +134,7 @@ $invokeBody = {
                 $ScriptBlock = [scriptblock]::Create((Get-Content -Raw -LiteralPath $FilePath -ErrorAction Stop))
             }
             $VerbosePreference = 'Continue' # the block's own preference has already selected its messages
-            if ($AsJob) { [Wsfcsim.FinishedJob]::Begin($PSCmdlet, $JobName, $ScriptBlock) }
+            if ($AsJob) { [Wsfcsim.CommandJob]::Begin($PSCmdlet, $JobName, $ScriptBlock) }
             foreach ($one in $simulated) {
                 [Wsfcsim.PersistentSession]::Of($one).Invoke(
                     $PSCmdlet, $ScriptBlock, $ArgumentList, $given.ToArray(), $HideComputerName)
@@ -143,7 +143,7 @@ $invokeBody = {
                 [Wsfcsim.HostCommands]::Invoke(
                     $PSCmdlet, $ComputerName, $ScriptBlock, $ArgumentList, $given.ToArray(), $HideComputerName)
             }
-            [Wsfcsim.FinishedJob]::End($PSCmdlet)
+            [Wsfcsim.CommandJob]::End($PSCmdlet)
         }
         elseif ($given.Count) { $given | Microsoft.PowerShell.Core\Invoke-Command @PSBoundParameters }
         else { Microsoft.PowerShell.Core\Invoke-Command @PSBoundParameters }

@@ -75,13 +75,15 @@ namespace Wsfcsim
         {
             RefuseUnmodelledParameters(); // the pipeline binds parameters, too
             if (IsOn("AsJob"))
-                FinishedJob.Begin(this, null, MyInvocation.MyCommand.Name);
+                CommandJob.Begin(this, null, MyInvocation.MyCommand.Name);
             RunGuarded();
-            FinishedJob.End(this);
+            CommandJob.End(this);
         }
 
         // These replace the methods of Cmdlet, so that the results of all handlers go to the job of -AsJob.
-        internal new void WriteObject(object value) => FinishedJob.Write(this, value);
+        internal new void WriteObject(object value) => CommandJob.Write(this, value);
+
+        internal new void WriteWarning(string text) => CommandJob.WriteWarning(this, text);
 
         internal new void WriteObject(object values, bool enumerate)
         {
@@ -129,6 +131,7 @@ namespace Wsfcsim
         {
             try
             {
+                JobClock.CatchUp();
                 HostDrives.Import();
                 work();
                 HostDrives.ExportAfter(CmdletName);
@@ -152,8 +155,11 @@ namespace Wsfcsim
             ErrorRecord record = ErrorRecords.Of(this, e, target);
             if (e.EndsCommand && !e.IsNoConnection)
                 ThrowTerminatingError(record);
-            FinishedJob.WriteError(this, record);
+            CommandJob.WriteError(this, record);
         }
+
+        /// <summary>The item that Each works on.</summary>
+        internal object Target { get; private set; }
 
         /// <summary>Runs the action for each item. An error is reported, and the next item still runs.</summary>
         internal void Each<T>(IEnumerable<T> items, Action<T> action)
@@ -163,6 +169,7 @@ namespace Wsfcsim
                 {
                     if (Stopping)
                         return;
+                    Target = item;
                     action(item);
                 }
                 catch (ClusterCmdletException e)

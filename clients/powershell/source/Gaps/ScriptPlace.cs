@@ -19,6 +19,8 @@ namespace Wsfcsim
         {
             if (AnsibleModules.Current is string module)
                 return "Ansible's " + module;
+            if (JobLine.Place is string ofJob)
+                return ofJob;
             string typed = "";
             foreach (CallStackFrame frame in RunningScript.Frames)
                 if (frame.Position is IScriptExtent extent)

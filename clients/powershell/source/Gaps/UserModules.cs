@@ -43,6 +43,7 @@ namespace Wsfcsim
                 StandInFile.Redirect(lookup);
             if (Library.IsRehearsal)
                 Rehearsal.Prepare(lookup);
+            JobCmdlets.Prepare(lookup);
             if (AnsibleModules.StandIn(lookup.Command) is ScriptBlock standIn)
                 lookup.CommandScriptBlock = standIn;
             if (

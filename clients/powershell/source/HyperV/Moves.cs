@@ -34,7 +34,7 @@ namespace Wsfcsim
         internal static void MoveStorage(ClusterCmdlet cmdlet)
         {
             RecordWrappedPaths(cmdlet);
-            VirtualMachines.Each(cmdlet, vm => Forward.Run(cmdlet, Arguments(cmdlet, vm)));
+            VirtualMachines.Each(cmdlet, vm => AddStep(cmdlet, "Move-VMStorage" + Arguments(cmdlet, vm)));
         }
 
         internal static void Move(ClusterCmdlet cmdlet)
@@ -60,25 +60,29 @@ namespace Wsfcsim
             {
                 // The files follow the role, so that they stay if its move fails.
                 string role = Lines.Quote(Machines.GroupOf(vm.Id!.Value, null));
-                ObjectCall.Send(
+                ObjectCall.AddStep(
                     cmdlet,
                     $"Move-ClusterVirtualMachineRole -Name {role} -Node {Lines.Quote(host)} -ForMoveVM"
                 );
                 if (hasPaths)
-                    Lines.Send(cmdlet, "Move-VMStorage" + arguments);
+                    AddStep(cmdlet, "Move-VMStorage" + arguments);
                 return;
             }
             // -ComputerName tells the library that the command does not run on the source.
             bool local = ClusterObject.Same(vm.ComputerName, Library.Computer);
-            Forward.Run(
+            AddStep(
                 cmdlet,
-                arguments
+                "Move-VM"
+                    + arguments
                     + " -DestinationHost "
                     + Lines.Quote(host)
                     + (withStorage ? " -IncludeStorage" : "")
                     + (local ? "" : " -ComputerName " + Lines.Quote(vm.ComputerName))
             );
         }
+
+        private static void AddStep(ClusterCmdlet cmdlet, string line) =>
+            JobSteps.AddLine(cmdlet, line, followsClock: false, answer => Forward.Write(cmdlet, answer(), _ => []));
 
         private static bool HasDisks(this VirtualMachine vm) =>
             Library.Run("Get-VMHardDiskDrive -VMName " + Lines.Exact(vm.MachineName)).Values.Count > 0;

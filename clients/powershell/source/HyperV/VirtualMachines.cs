@@ -282,8 +282,11 @@ namespace Wsfcsim
                 action(machine);
                 if (!cmdlet.IsOn("Passthru") || !cmdlet.ReturnsVMs)
                     return;
-                machine.Refresh();
-                cmdlet.WriteObject(machine);
+                JobSteps.Add(cmdlet, () =>
+                {
+                    machine.Refresh();
+                    cmdlet.WriteObject(machine);
+                });
             });
         }
     }

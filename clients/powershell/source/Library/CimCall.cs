@@ -94,7 +94,7 @@ namespace Wsfcsim
                 }
                 catch (CimError e)
                 {
-                    FinishedJob.WriteError(_cmdlet, CimCommand.RecordOf(e));
+                    CommandJob.WriteError(_cmdlet, CimCommand.RecordOf(e));
                 }
                 catch (ClusterCmdletException e)
                 {
@@ -176,7 +176,7 @@ namespace Wsfcsim
         }
 
         private void Report(ClusterCmdletException e) =>
-            FinishedJob.WriteError(
+            CommandJob.WriteError(
                 _cmdlet,
                 e.Id == null
                     ? CimCommand.RecordOf(e)

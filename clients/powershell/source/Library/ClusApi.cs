@@ -325,7 +325,7 @@ namespace Wsfcsim
         internal delegate bool WaitCallback(IntPtr context, IntPtr progress);
 
         [DllImport(Library)]
-        internal static extern IntPtr WsfcsimCommandEx(byte[] line, WaitCallback callback, IntPtr context);
+        internal static extern IntPtr WsfcsimWatchCommand(byte[] line, WaitCallback callback, LineWatch watch);
 
         [DllImport(Library)]
         internal static extern IntPtr WsfcsimOpen(byte[] scenario, byte[] database, byte[] clock);

@@ -75,8 +75,8 @@ namespace Wsfcsim
             // For -Passthru, VirtualMachines.Each returns the VM itself.
             string arguments = Lines.Arguments(cmdlet, key, "VM", except, cmdlet.ReturnsVMs ? "Passthru" : null);
             string line = $"{cmdlet.CmdletName} -{key} {Lines.Exact(vm.MachineName)}{added}{arguments}";
-            Write(cmdlet, WaitingLine.Run(cmdlet, line, followsClock: true), rows =>
-                rows.Select(row => Drives.Complete(row.ToObject(), vm))
+            JobSteps.AddLine(cmdlet, line, followsClock: true, answer =>
+                Write(cmdlet, answer(), rows => rows.Select(row => Drives.Complete(row.ToObject(), vm)))
             );
         }
 

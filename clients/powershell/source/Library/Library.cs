@@ -6,6 +6,7 @@ using System.IO;
 using System.Linq;
 using System.Management.Automation.Runspaces;
 using System.Reflection;
+using System.Runtime.ExceptionServices;
 using System.Runtime.InteropServices;
 using System.Text;
 using Microsoft.FailoverClusters.PowerShell;
@@ -328,6 +329,7 @@ namespace Wsfcsim
         {
             lock (Lock)
             {
+                JobSteps.FailAll();
                 ClusterHandle.CloseConnections();
                 Visits.Clear();
                 _warning = null;
@@ -446,21 +448,49 @@ namespace Wsfcsim
         public static Answer Run(string line) => Run(line, null);
 
         /// <summary>While the line waits, `goesOn` receives its progress. It returns false to end the wait.</summary>
-        internal static Answer Run(string line, Func<string, bool> goesOn)
+        internal static Answer Run(string line, Func<string, bool> goesOn, LineWatch watch = LineWatch.Changes)
         {
+            bool hasWaited = false;
+            ExceptionDispatchInfo thrown = null;
             bool CallBack(IntPtr context, IntPtr progress)
             {
+                hasWaited = true;
                 Calls++; // time has passed
-                bool result = goesOn(TextAt(progress));
-                Calls++; // and more will pass
-                return result;
+                try
+                {
+                    JobSteps.ResumeAll();
+                    return goesOn?.Invoke(TextAt(progress)) ?? true;
+                }
+                catch (Exception e)
+                {
+                    thrown = ExceptionDispatchInfo.Capture(e); // it must not unwind the library's frames
+                    return false;
+                }
+                finally
+                {
+                    Calls++; // and more will pass
+                }
             }
 
+            byte[] text = Prepare(line);
+            if (goesOn == null && !JobSteps.AreAnyWaiting)
+                return Read(ClusApi.WsfcsimCommand(text));
+            IntPtr answer = ClusApi.WsfcsimWatchCommand(text, CallBack, goesOn == null ? LineWatch.EveryJump : watch);
+            if (thrown != null)
+                ClusApi.WsfcsimFree(answer);
+            thrown?.Throw();
+            if (hasWaited)
+                JobSteps.ResumeAll();
+            return Read(answer);
+        }
+
+        /// <summary>What must happen before a line runs. Returns the line as the library takes it.</summary>
+        internal static byte[] Prepare(string line)
+        {
             Begin();
             HostDrives.Import();
             TellPlace();
-            byte[] text = Terminated(line);
-            return Read(ClusApi.WsfcsimCommandEx(text, goesOn == null ? null : CallBack, IntPtr.Zero));
+            return Terminated(line);
         }
 
         /// <summary>Runs a line without opening a cluster, and without counting as its first use.</summary>
@@ -518,7 +548,7 @@ namespace Wsfcsim
             return Encoding.UTF8.GetString(bytes);
         }
 
-        private static Answer Read(IntPtr answer)
+        internal static Answer Read(IntPtr answer)
         {
             if (answer == IntPtr.Zero)
                 throw new InsufficientMemoryException("The simulator ran out of memory.");

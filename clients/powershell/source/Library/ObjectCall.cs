@@ -100,11 +100,25 @@ namespace Wsfcsim
         internal static List<object> Send(ClusterCmdlet cmdlet, string line)
         {
             string? side = Connect(cmdlet);
-            line += side == null ? "" : " -Cluster " + Lines.Quote(side);
+            bool followsClock = !cmdlet.IsOn("CleanupDisks"); // that takes hours
+            return Results(cmdlet, side, () => WaitingLine.Run(cmdlet, line + Argument(side), followsClock));
+        }
+
+        /// <summary>Like Send, as a step of a Hyper-V cmdlet that does not return the results.</summary>
+        internal static void AddStep(ClusterCmdlet cmdlet, string line)
+        {
+            string? side = Connect(cmdlet);
+            JobSteps.AddLine(cmdlet, line + Argument(side), followsClock: true, run => Results(cmdlet, side, run));
+        }
+
+        private static string Argument(string? side) => side == null ? "" : " -Cluster " + Lines.Quote(side);
+
+        private static List<object> Results(ClusterCmdlet cmdlet, string? side, Func<Answer> run)
+        {
             Answer answer;
             try
             {
-                answer = WaitingLine.Run(cmdlet, line, followsClock: !cmdlet.IsOn("CleanupDisks")); // that takes hours
+                answer = run();
             }
             catch (ClusterCmdletException e) when (e.ErrorCode == ClusterHandle.ServerUnavailable)
             {

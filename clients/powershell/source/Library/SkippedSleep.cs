@@ -21,13 +21,15 @@ namespace Wsfcsim
         /// <summary>Takes the arguments of Start-Sleep. Returns false if the caller has to sleep.</summary>
         public static bool Pass(IDictionary arguments)
         {
-            if (!IsOn)
+            if (!IsOn && !JobSteps.AreAnyWaiting)
                 return false;
             double microseconds = arguments["Duration"] is { } span
                 ? LanguagePrimitives.ConvertTo<TimeSpan>(span).Ticks / 10
                 : LanguagePrimitives.ConvertTo<double>(arguments["Seconds"]) * 1e6
                     + LanguagePrimitives.ConvertTo<double>(arguments["Milliseconds"]) * 1e3;
-            if (microseconds >= 1)
+            if (!IsOn)
+                JobClock.Sleep(TimeSpan.FromTicks((long)microseconds * 10));
+            else if (microseconds >= 1)
                 using (RunningJobs.Watch())
                     Library.Run("advance " + microseconds.ToString("F0", CultureInfo.InvariantCulture) + "us");
             CimSubscription.Deliver();

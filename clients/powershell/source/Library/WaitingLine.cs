@@ -2,20 +2,29 @@
 #nullable enable
 using System;
 using System.Management.Automation;
-using System.Runtime.ExceptionServices;
 using System.Threading;
 using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
 {
+    /// <summary>Which waits call back. See enum line_watch in sim/scenario/world_line.h.</summary>
+    internal enum LineWatch
+    {
+        Changes,
+        EveryWait,
+        EveryJump,
+        Job,
+    }
+
     internal static class WaitingLine
     {
         private static int _running,
             _replacements;
 
-        /// <summary>Ends the waits of other runspaces: the library replaces no cluster that is in use.</summary>
+        /// <summary>Ends the waits of jobs and other runspaces: the library replaces no cluster in use.</summary>
         internal static void EndAll()
         {
+            JobSteps.FailAll();
             Interlocked.Increment(ref _replacements);
             SpinWait.SpinUntil(() => Volatile.Read(ref _running) == 0, TimeSpan.FromSeconds(10));
         }
@@ -27,20 +36,15 @@ namespace Wsfcsim
                 return Library.Run(line);
             int replacements = Volatile.Read(ref _replacements);
             ProgressRecord? shown = null;
-            ExceptionDispatchInfo? thrown = null;
+            bool hasThrown = false;
             bool GoesOn(string progress)
             {
-                try
-                {
-                    CimSubscription.Deliver();
-                    if (progress.Length > 0 && progress != shown?.StatusDescription)
-                        cmdlet.WriteProgress(shown = new ProgressRecord(1, cmdlet.CmdletName, progress));
-                }
-                catch (Exception e)
-                {
-                    thrown = ExceptionDispatchInfo.Capture(e); // it must not unwind the library's frames
-                }
-                return thrown == null && !cmdlet.Stopping && replacements == Volatile.Read(ref _replacements);
+                hasThrown = true; // until the next statements have returned
+                CimSubscription.Deliver();
+                if (progress.Length > 0 && progress != shown?.StatusDescription)
+                    cmdlet.WriteProgress(shown = new ProgressRecord(1, cmdlet.CmdletName, progress));
+                hasThrown = false;
+                return !cmdlet.Stopping && replacements == Volatile.Read(ref _replacements);
             }
 
             Interlocked.Increment(ref _running);
@@ -48,15 +52,14 @@ namespace Wsfcsim
             {
                 return Library.Run(line, GoesOn);
             }
-            catch (ClusterCmdletException) when (thrown != null || cmdlet.Stopping)
+            catch (ClusterCmdletException) when (cmdlet.Stopping)
             {
-                thrown?.Throw();
                 throw new PipelineStoppedException();
             }
             finally
             {
                 Interlocked.Decrement(ref _running);
-                if (shown != null && thrown == null && !cmdlet.Stopping)
+                if (shown != null && !hasThrown && !cmdlet.Stopping)
                     cmdlet.WriteProgress(
                         new ProgressRecord(1, cmdlet.CmdletName, shown.StatusDescription)
                         {

@@ -17,6 +17,7 @@ namespace Wsfcsim
         {
             try
             {
+                JobClock.CatchUp();
                 Run();
             }
             catch (ClusterCmdletException e)

@@ -1,5 +1,5 @@
-// Tells a rehearsal whether a script has waited for the jobs of -AsJob. Here they are finished at once, which hides the
-// mistake of a script that does not wait (sim/rehearsal/rehearsal_steps.h).
+// Tells a rehearsal whether a script has waited for those jobs of -AsJob that are finished at once here. That hides
+// the mistake of a script that does not wait (sim/rehearsal/rehearsal_steps.h).
 #nullable enable
 using System;
 using System.Linq;

@@ -19,7 +19,7 @@ namespace Wsfcsim
             Count(null, null);
         }
 
-        /// <summary>Null if there is none. The job of an event does not count, because it never ends.</summary>
+        /// <summary>Null if there is none. Jobs of events never end, and those of -AsJob do not sleep.</summary>
         internal static RunningJobs? Watch()
         {
             if (!Library.IsRehearsal || RunningScript.Cmdlet is not PSCmdlet sleep)
@@ -27,7 +27,7 @@ namespace Wsfcsim
             List<Job> jobs = sleep.JobRepository.Jobs;
             if (HasThreadJobs) // PowerShell keeps those elsewhere
                 jobs = sleep.InvokeCommand.InvokeScript("Get-Job").Select(job => (Job)job.BaseObject).ToList();
-            jobs.RemoveAll(job => job is PSEventJob || job.JobStateInfo.State > JobState.Running);
+            jobs.RemoveAll(job => job is PSEventJob or CommandJob || job.JobStateInfo.State > JobState.Running);
             return jobs.Count > 0 ? new RunningJobs(jobs) : null;
         }
 

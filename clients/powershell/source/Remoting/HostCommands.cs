@@ -101,7 +101,7 @@ namespace Wsfcsim
                 else if (host.Powered)
                     hosts.Add(host.Name);
                 else
-                    FinishedJob.WriteError(
+                    CommandJob.WriteError(
                         caller,
                         new ErrorRecord(
                             new TimeoutException($"The host '{name}' does not answer."),
@@ -115,7 +115,7 @@ namespace Wsfcsim
         }
 
         internal static void WriteMissing(Cmdlet caller, string message, string id, string? name) =>
-            FinishedJob.WriteError(
+            CommandJob.WriteError(
                 caller,
                 new ErrorRecord(new ItemNotFoundException(message), id, ErrorCategory.ObjectNotFound, name)
             );
@@ -178,7 +178,7 @@ namespace Wsfcsim
             var script = new RemoteScript(block, caller);
             foreach (string name in hosts)
             {
-                FinishedJob.BeginChild(caller, name);
+                CommandJob.BeginChild(caller, name);
                 foreach (string host in Targets(caller, new[] { name }))
                 {
                     using var session = new HostSession(host, caller);

@@ -139,10 +139,10 @@ namespace Wsfcsim
             output.DataAdded += (sender, added) =>
             {
                 PSObject? copy = RemoteValues.Receive(output[added.Index], computerName);
-                writes.Enqueue(() => FinishedJob.Write(caller, copy));
+                writes.Enqueue(() => CommandJob.Write(caller, copy));
             };
             shell.Streams.Error.DataAdded += (sender, added) => ShownErrors.Locate(shell.Streams.Error[added.Index]);
-            Forward(shell.Streams.Error, error => FinishedJob.WriteError(caller, ErrorRecords.KeepId(error)));
+            Forward(shell.Streams.Error, error => CommandJob.WriteError(caller, ErrorRecords.KeepId(error)));
             Forward(shell.Streams.Warning, record => caller.WriteWarning(record.Message));
             Forward(shell.Streams.Verbose, record => caller.WriteVerbose(record.Message));
             Forward(shell.Streams.Information, caller.WriteInformation);
@@ -166,7 +166,7 @@ namespace Wsfcsim
             }
             catch (RuntimeException e)
             {
-                writes.Enqueue(() => FinishedJob.WriteError(caller, ErrorRecords.KeepId(e.ErrorRecord)));
+                writes.Enqueue(() => CommandJob.WriteError(caller, ErrorRecords.KeepId(e.ErrorRecord)));
             }
             foreach (Action write in writes)
                 write();

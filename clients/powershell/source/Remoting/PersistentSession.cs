@@ -140,7 +140,7 @@ namespace Wsfcsim
 
         public void Invoke(PSCmdlet caller, ScriptBlock block, object?[]? arguments, object?[] input, bool hide)
         {
-            FinishedJob.BeginChild(caller, _computer);
+            CommandJob.BeginChild(caller, _computer);
             if (CurrentState == RunspaceState.Opened)
                 _session!.Invoke(
                     caller,
@@ -154,7 +154,7 @@ namespace Wsfcsim
         }
 
         private void WriteStateError(PSCmdlet caller) =>
-            FinishedJob.WriteError(
+            CommandJob.WriteError(
                 caller,
                 new ErrorRecord(
                     new InvalidRunspaceStateException(
