@@ -32,6 +32,7 @@ void world_destroy(struct world *world) {
   world_history_end(world);
   pace_destroy(world->pace);
   engine_destroy(world->engine);
+  free(world->default_folder_vms);
   free(world);
 }
 

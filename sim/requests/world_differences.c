@@ -10,6 +10,7 @@
 #include "model/machines/virtual_machine.h"
 #include "model/nodes/node.h"
 #include "model/state/node_set.h"
+#include "sim/requests/default_folder.h"
 #include "sim/requests/placement_differences.h"
 #include "sim/requests/request_differences.h"
 #include "sim/requests/world_history.h"
@@ -159,6 +160,8 @@ void world_meet_noticed(struct world *world) {
   if (engine->lost_maintenance)
     world_meet_difference(world, DIFFERENCE_LOST_MAINTENANCE);
   engine->restarted_while_paused = engine->lost_maintenance = false;
+  if (world->default_folder_count > 0)
+    default_folder_meet_moves(world);
 }
 
 bool world_meet_newer(struct world *world, enum difference difference) {
@@ -300,6 +303,8 @@ bool world_apply_and_compare(struct world *world, const struct event *event,
   bool legal = world_apply_request(world, event, effects);
   if (world->engine->owner_changed)
     placement_differences_in_log(world, logged);
+  if (legal && event->kind == EVENT_DEFINE_VM && effects->status == WIN32_SUCCESS)
+    default_folder_forget_from(world, effects->created);
   world_meet_noticed(world);
   if (legal && (event->kind == EVENT_EDIT_VM_HARDWARE || event->kind == EVENT_UPDATE_VM_DISKS))
     note_disks_of_vm(&met, world_cluster(world), event->subject);

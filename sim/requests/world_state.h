@@ -29,9 +29,11 @@ struct world {
   bool is_unwatched;             /* see world_history_set_unwatched() */
   struct line_place place;       /* see world_history_place() */
   uint64_t lines_begun;
-  struct difference_set differences; /* met, and not taken yet */
-  uint64_t overdue_moves;            /* see placement_differences_of_sites() */
-  struct migration_verdict verdict;  /* see world_migration_verdict() */
+  struct difference_set differences;            /* met, and not taken yet */
+  uint64_t overdue_moves;                       /* see placement_differences_of_sites() */
+  struct default_folder_vm *default_folder_vms; /* see default_folder.h */
+  size_t default_folder_count;
+  struct migration_verdict verdict; /* see world_migration_verdict() */
 };
 
 /* Returns a world that owns `engine`. Returns NULL, and destroys the engine, if memory runs out. */

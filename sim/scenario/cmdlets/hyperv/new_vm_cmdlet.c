@@ -2,12 +2,14 @@
  */
 #include "model/hardware/vm_version.h"
 #include "model/resources/shared_volume.h"
+#include "sim/requests/default_folder.h"
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/hyperv/adapter_selection.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include "sim/scenario/cmdlets/hyperv/vm_drive.h"
 #include "sim/scenario/cmdlets/hyperv/vm_object.h"
 #include "sim/scenario/cmdlets/setting_value.h"
+#include "sim/scenario/language/scenario_host.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -59,6 +61,12 @@ static void turn_debugger_mode_off(struct hardware_edit *edit) {
   hardware_edit_set(edit, hardware_of_vm(edit->vm), HW_VM_COM2_DEBUGGER, off);
 }
 
+/* A scenario file describes a cluster, and leaves out where the files of its VMs are. */
+static bool is_of_scenario_file(const struct scenario *scenario) {
+  const struct scenario_host *host = scenario->options->host;
+  return scenario->answer == NULL || (host != NULL && host->runs_scenario);
+}
+
 void cmdlet_new_vm(struct cmdlet *cmdlet) {
   struct scenario *scenario = cmdlet->scenario;
   const struct cluster *cluster = world_cluster(scenario->world);
@@ -92,6 +100,10 @@ void cmdlet_new_vm(struct cmdlet *cmdlet) {
     world_meet_difference(scenario->world, DIFFERENCE_EQUAL_VM_NAMES);
   if (status != WIN32_SUCCESS) {
     cmdlet_error(cmdlet, status, "The virtual machine '%s' could not be created.", vm.name);
+    return;
+  }
+  if (!is_of_scenario_file(scenario) && !default_folder_watch(scenario->world, edit.vm)) {
+    (void)scenario_bad(scenario, 0, "out of memory");
     return;
   }
   struct table table = vm_object_table(scenario->world);

@@ -4,6 +4,7 @@
 #include "model/machines/vm_migration.h"
 #include "model/machines/vm_move_checks.h"
 #include "model/reports/describe.h"
+#include "sim/requests/default_folder.h"
 #include "sim/requests/world_moves.h"
 #include "sim/scenario/cmdlets/hyperv/move_destinations.h"
 #include "sim/scenario/reading/scenario_wait.h"
@@ -42,8 +43,11 @@ static bool request(struct cmdlet *cmdlet, struct vm_move move, bool with_storag
   hardware_edit_set(&edit, move.device, HW_MOVE_RUNNING, runs);
   hardware_edit_set(&edit, move.device, HW_MOVE_REMOTE,
                     runs && cmdlet_argument(cmdlet, "ComputerName") != NULL);
-  return (!with_storage || move_destinations_add(cmdlet, &edit, &move)) &&
-         cmdlet_apply_edit(cmdlet, &edit, NULL);
+  if (with_storage && !move_destinations_add(cmdlet, &edit, &move))
+    return false;
+  if (with_storage)
+    default_folder_expect_move(cmdlet->scenario->world, move.vm, move.destination);
+  return cmdlet_apply_edit(cmdlet, &edit, NULL);
 }
 
 static bool has_ended(const struct world *world, void *vm) {
