@@ -204,8 +204,11 @@ bool rehearsal_moves_are_under_way(const struct rehearsal_judge *judge) {
   return false;
 }
 
-uint32_t rehearsal_moves_last_target(const struct rehearsal_judge *healthy) {
-  return are_moves_judged(healthy) ? healthy->moves.last_copied : CLUSTER_NONE;
+uint32_t rehearsal_moves_last_target(const struct rehearsal_judge *healthy, uint32_t *source) {
+  uint32_t target = are_moves_judged(healthy) ? healthy->moves.last_copied : CLUSTER_NONE;
+  if (target != CLUSTER_NONE && source != NULL)
+    *source = healthy->moves.vms[target].first_source;
+  return target;
 }
 
 uint32_t rehearsal_moves_target(const struct rehearsal_judge *healthy, uint32_t *source) {
@@ -217,8 +220,8 @@ uint32_t rehearsal_moves_target(const struct rehearsal_judge *healthy, uint32_t 
         (target == CLUSTER_NONE || moves[i].first_copy < moves[target].first_copy))
       target = i;
   if (target == CLUSTER_NONE)
-    target = rehearsal_moves_last_target(healthy);
-  if (target != CLUSTER_NONE && source != NULL)
+    return rehearsal_moves_last_target(healthy, source);
+  if (source != NULL)
     *source = moves[target].first_source;
   return target;
 }

@@ -22,8 +22,9 @@ bool rehearsal_is_mover(const struct rehearsal_judge *judge);
 bool rehearsal_moves_are_under_way(const struct rehearsal_judge *judge);
 
 /* The last VM that the healthy run has begun to copy at the command's request. Returns CLUSTER_NONE
- * if there is none, or if the command takes a node down. */
-uint32_t rehearsal_moves_last_target(const struct rehearsal_judge *healthy);
+ * if there is none, or if the command takes a node down. Otherwise sets `source`, unless that is
+ * NULL. */
+uint32_t rehearsal_moves_last_target(const struct rehearsal_judge *healthy, uint32_t *source);
 
 /* The VM at which the faults of a migration are aimed: the first that the healthy run has begun to
  * copy, and of a command that touches nodes, the first that it moved off one of them, or else the

@@ -165,11 +165,16 @@ static bool plan_slow(struct rehearsal_setup *setup, const struct cluster *clust
   return true;
 }
 
+static uint32_t aimed_vm(const struct rehearsal_setup *setup, const struct rehearsal_judge *healthy,
+                         uint32_t *source) {
+  return setup->aims_at_last ? rehearsal_moves_last_target(healthy, source)
+                             : rehearsal_moves_target(healthy, source);
+}
+
 /* The code is that of a logon failure, which no check before the migration can foresee. */
 static bool plan_stuck(struct rehearsal_setup *setup, const struct cluster *cluster,
                        const struct rehearsal_judge *healthy) {
-  uint32_t index = setup->aims_at_last ? rehearsal_moves_last_target(healthy)
-                                       : rehearsal_moves_target(healthy, NULL);
+  uint32_t index = aimed_vm(setup, healthy, NULL);
   if (index == CLUSTER_NONE)
     return skip_because(setup, NO_LIVE_MIGRATION);
   const char *name = cluster_name(cluster, OBJECT_VM, index);
@@ -182,7 +187,7 @@ static bool plan_stuck(struct rehearsal_setup *setup, const struct cluster *clus
 static bool plan_source_lost(struct rehearsal_setup *setup, const struct cluster *cluster,
                              const struct rehearsal_judge *healthy) {
   uint32_t node = 0;
-  uint32_t index = rehearsal_moves_target(healthy, &node);
+  uint32_t index = aimed_vm(setup, healthy, &node);
   if (index == CLUSTER_NONE)
     return skip_because(setup, NO_LIVE_MIGRATION);
   const char *name = cluster_name(cluster, OBJECT_VM, index);
@@ -315,9 +320,9 @@ bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
 }
 
 static bool has_last_target(enum rehearsal_run run, const struct rehearsal_judge *healthy) {
-  if (run != REHEARSAL_STUCK)
+  if (run != REHEARSAL_STUCK && run != REHEARSAL_SOURCE_LOST)
     return run == REHEARSAL_STAYS_OFF && healthy->last_returned != CLUSTER_NONE;
-  uint32_t vm = rehearsal_moves_last_target(healthy);
+  uint32_t vm = rehearsal_moves_last_target(healthy, NULL);
   return vm != CLUSTER_NONE && vm != rehearsal_moves_target(healthy, NULL);
 }
 

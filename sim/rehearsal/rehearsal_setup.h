@@ -37,8 +37,9 @@ const char *rehearsal_examine(const struct world *world, struct text *warnings);
 bool rehearsal_set_up(struct rehearsal_setup *setup, enum rehearsal_run run,
                       const struct world *base, const struct rehearsal_judge *healthy);
 
-/* The same with the fault of `stays-off` at the last restarted host, or that of `stuck` at the last
- * migrated VM. Leaves setup->world NULL for other runs, and if there is only one host or VM. */
+/* The same with the fault of `stays-off` at the last restarted host, or that of `stuck` or
+ * `source-lost` at the last migrated VM. Leaves setup->world NULL for other runs, and if there is
+ * only one host or VM. */
 bool rehearsal_set_up_last(struct rehearsal_setup *setup, enum rehearsal_run run,
                            const struct world *base, const struct rehearsal_judge *healthy);
 
