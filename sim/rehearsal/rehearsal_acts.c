@@ -23,18 +23,9 @@ void rehearsal_acts_list_missed(const bool has_done[ACT_COUNT], const struct scr
                                 struct string_list *phrases) {
   for (enum rehearsal_act act = 0; act < ACT_COUNT; act++) {
     const char *place = place_of_act(&facts->lists[FACT_ACT], act);
-    if (place == NULL)
-      place = place_of_act(&facts->lists[FACT_OPTIONAL_ACT], act);
     if (place == NULL || has_done[act])
       continue;
     text_format(&phrases->items, "the %s (%s)", act_table[act].noun, place);
     string_list_add(phrases, "");
   }
-}
-
-bool rehearsal_acts_miss_restart(const struct rehearsal_judge *judge,
-                                 const struct script_facts *facts) {
-  const struct string_list *acts = &facts->lists[FACT_ACT];
-  return !judge->has_done[ACT_RESTART] && !judge->has_done[ACT_SHUT_DOWN] &&
-         (place_of_act(acts, ACT_RESTART) != NULL || place_of_act(acts, ACT_SHUT_DOWN) != NULL);
 }

@@ -9,9 +9,4 @@
 void rehearsal_acts_list_missed(const bool has_done[ACT_COUNT], const struct script_facts *facts,
                                 struct string_list *phrases);
 
-/* Whether no host was restarted or shut down although the text does that, also with the
- * script's arguments. */
-bool rehearsal_acts_miss_restart(const struct rehearsal_judge *judge,
-                                 const struct script_facts *facts);
-
 #endif

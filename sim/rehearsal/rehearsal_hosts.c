@@ -15,7 +15,6 @@ static void hear_installation(struct rehearsal_judge *judge, const char *line) {
     return;
   uint32_t node = cluster_find(cluster, OBJECT_NODE, words.word[words.count - 1].text);
   judge->has_done[ACT_INSTALL] = true;
-  judge->serviced |= node != CLUSTER_NONE ? node_set_of(node) : 0;
   rehearsal_act_list_add(judge, node, "installation of updates");
   if (node == CLUSTER_NONE ||
       hardware_number(cluster, hardware_of_host(node), HW_HOST_UPDATES) == 0)

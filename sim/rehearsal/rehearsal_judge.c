@@ -123,7 +123,6 @@ static bool hear_request(struct rehearsal_judge *judge, const struct heard_step 
   case EVENT_RESUME_NODE:
     judge->paused &= ~node_set_of(node);
     judge->resume_tried |= node_set_of(node);
-    rehearsal_steps_hear_resume(judge, node);
     rehearsal_restarts_hear_resume(judge, node);
     judge->nodes[node].is_drain_past = true;
     judge->nodes[node].resume.happened = false;

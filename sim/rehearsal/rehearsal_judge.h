@@ -76,15 +76,13 @@ struct rehearsal_judge {
   uint32_t last_returned;  /* of the restarted hosts, apart from the first and the script's own */
   uint32_t first_with_vms; /* of the touched nodes that ran a clustered VM at the start */
   /* Sets of nodes */
-  uint64_t touched;              /* paused, stopped or restarted by the command */
-  uint64_t paused;               /* by the command, and not resumed */
-  uint64_t delayed;              /* hosts whose shutdown has not begun yet */
-  uint64_t returned;             /* hosts that came back while the command ran */
-  uint64_t resume_tried;         /* since they were last touched */
-  uint64_t serviced;             /* hosts that were restarted, shut down or updated */
-  uint64_t resumed_without_step; /* although something was missing while they were paused */
-  uint64_t resumed_early;        /* between the request for their restart and that restart */
-  uint64_t failed_drains;        /* or canceled ones, also those by single migrations */
+  uint64_t touched;       /* paused, stopped or restarted by the command */
+  uint64_t paused;        /* by the command, and not resumed */
+  uint64_t delayed;       /* hosts whose shutdown has not begun yet */
+  uint64_t returned;      /* hosts that came back while the command ran */
+  uint64_t resume_tried;  /* since they were last touched */
+  uint64_t resumed_early; /* between the request for their restart and that restart */
+  uint64_t failed_drains; /* or canceled ones, also those by single migrations */
   uint64_t ran_vms, restarted, up_at_start, paused_at_start;
   uint64_t up_at_end, paused_at_end; /* without those that are about to restart */
 
@@ -97,9 +95,8 @@ struct rehearsal_judge {
     char installation_place[REHEARSAL_PLACE_SIZE];
     struct takedown shutdown;
     char resume_place[REHEARSAL_PLACE_SIZE];
-    uint64_t down_with;       /* the nodes that were down on purpose when it was taken down */
-    struct lost_step missing; /* the first command that was not found while it was paused */
-    bool is_drain_past;       /* the node has been resumed or emptied since that setback */
+    uint64_t down_with; /* the nodes that were down on purpose when it was taken down */
+    bool is_drain_past; /* the node has been resumed or emptied since that setback */
   } nodes[NODES_MAX];
   bool cluster_stopped, has_stopped_cluster, had_quorum, has_updating_run, has_ended;
   bool witness_failed;    /* at the start */

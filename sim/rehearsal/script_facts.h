@@ -14,16 +14,17 @@ enum script_fact {
   FACT_UNSENT,
   FACT_NO_CLUSTER, /* a name that the script asked for in vain */
   FACT_NO_HOST,
-  FACT_HOST,              /* one that it asked for, in vain or not */
-  FACT_NO_VM,             /* the last that it asked for in vain; no module sends this one */
-  FACT_NOT_FOUND,         /* a command that Windows does not have either */
-  FACT_UNEXCUSED,         /* the same, unless --allow-gap accepts it; no module sends this one */
-  FACT_REAL_CLOCK,        /* an expression that reads it */
-  FACT_ACT,               /* an acting command in its text, as "restart patch.ps1:4" */
-  FACT_OPTIONAL_ACT,      /* the same, if the script's own arguments leave it out */
-  FACT_ERROR,             /* one that it has displayed, after its place */
-  FACT_TASK_PROBLEM,      /* a sentence about a task that did not run, or has failed */
-  FACT_LOCAL_CLUSTER,     /* a cmdlet on the management computer that names no cluster */
+  FACT_HOST,           /* one that it asked for, in vain or not */
+  FACT_NO_VM,          /* the last that it asked for in vain; no module sends this one */
+  FACT_NOT_FOUND,      /* a command that Windows does not have either */
+  FACT_UNEXCUSED,      /* the same, unless --allow-gap accepts it; no module sends this one */
+  FACT_REAL_CLOCK,     /* an expression that reads it */
+  FACT_ACT,            /* an acting command in its text, as "restart patch.ps1:4" */
+  FACT_ERROR,          /* one that it has displayed, after its place */
+  FACT_TASK_PROBLEM,   /* a sentence about a task that did not run, or has failed */
+  FACT_UNSTARTED_TASK, /* the place of a task whose script did not start; no module sends this one
+                        */
+  FACT_LOCAL_CLUSTER,  /* a cmdlet on the management computer that names no cluster */
   FACT_COMPARES_OWN_NAME, /* as a script does that refuses to run on a node */
   FACT_RESTART_QUESTION,  /* the place at which PSWindowsUpdate would ask whether to restart */
   FACT_COUNT

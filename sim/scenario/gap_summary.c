@@ -107,7 +107,7 @@ static void explain_errors(const struct gap_policy *policy, const struct gap_rec
 }
 
 /* A shell, or the pattern itself, would give some characters another meaning. */
-static void add_pattern_of(const struct gap *gap, struct text *out) {
+void gap_summary_add_pattern(const struct gap *gap, struct text *out) {
   char name[GAP_KIND_ROOM + GAP_TEXT_ROOM];
   snprintf(name, sizeof name, "%s %s", gap->kind, gap->name);
   for (const char *at = name; *at != '\0'; at++)
@@ -141,7 +141,7 @@ static void advise_on_gaps(const struct gap_policy *policy, const struct gap_rec
     if (count++ == 0)
       begin_advice(policy, out);
     text_add(out, policy->has_options ? "  --allow-gap '" : count > 1 ? ";" : "");
-    add_pattern_of(gap, out);
+    gap_summary_add_pattern(gap, out);
     text_add(out, policy->has_options ? "'\n" : "");
   }
   if (count > 0 && !policy->has_options)

@@ -21,6 +21,9 @@
 void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_record *record,
                               struct text *lines);
 
+/* Appends the pattern for --allow-gap that accepts this gap. */
+void gap_summary_add_pattern(const struct gap *gap, struct text *out);
+
 /* Appends the list of gaps, why they fail the run, and what would accept them. */
 void gap_summary_write(const struct gap_policy *policy, const struct gap_record *record,
                        struct text *out);

@@ -18,7 +18,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size) {
   static const struct rehearsal_judge idle = {.world = NULL};
   struct string_list missed = {.items.bytes = NULL};
   rehearsal_acts_list_missed(idle.has_done, &facts, &missed);
-  assert(missed.items.used > 0 || !rehearsal_acts_miss_restart(&idle, &facts));
+  assert(missed.items.used == 0 || script_facts_first(&facts, FACT_ACT) != NULL);
   string_list_free(&missed);
   script_output_add_plain(&plain, text_get(&given));
   assert(plain.used <= size && strchr(text_get(&plain), '\033') == NULL);

@@ -40,7 +40,7 @@ in_wsl() {
 reached() { expect 0 "^$*\$" sh -c 'LC_ALL=C sort reached | xargs'; }
 
 # --- every way to start a program ---
-# The rehearsal is not judged, because the programs are missing between a pause and its resume.
+# The rehearsal is not judged, because the programs are gaps.
 for trial in '2 rehearse --strict --only healthy -- pwsh' '1 powershell --strict --'; do
   # shellcheck disable=SC2086 # a list of words
   expect "${trial%% *}" '' in_wsl wsfcsim ${trial#* } -NoProfile -File "$ways" "$system"

@@ -29,7 +29,7 @@ while read -r script style command; do
   wsfcsim rehearse --management-computer --storage shared --only healthy -- pwsh -NoProfile -File s.ps1 "$style" >out 2>&1
   code=$?
   ! grep -qi 'the restart (.* never ran' out || caught=$((caught + 1))
-  if [ $code = 0 ]; then grep -qE '^healthy .* Restarted ' out; else grep -qE '^healthy +(ERROR|FINDING)' out; fi && continue
+  if [ $code = 0 ]; then grep -qE '^healthy .* Restarted ' out; else grep -qE '^healthy +(ERROR|FINDING)|^Not judged' out; fi && continue
   echo "FAILED: $script, $style, without $command:"
   tail -n 20 out
   bad=$((bad + 1))

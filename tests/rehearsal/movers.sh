@@ -57,7 +57,7 @@ scripts() {
   lines 0 'stuck note .* crashed or was killed \(signal 11,' "ulimit -c 0; $move; $check"' || kill -SEGV $$' --only stuck
   lines 0 'own note .* WEB arrived' 'tell "Move-ClusterVirtualMachineRole WEB"; tell "check group WEB OwnerNode not HV1" ||
     tell "Stop-ClusterGroup WEB" "Move-ClusterGroup WEB" "Start-ClusterGroup WEB"' --only own --fault 'fault migration WEB fails=0x80070569'
-  lines 0 'healthy ok' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV2 -Wait 0" "Move-ClusterVirtualMachineRole WEB -Cancel"'
+  lines 2 'healthy ok .* no fault could be tried' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV2 -Wait 0" "Move-ClusterVirtualMachineRole WEB -Cancel"'
   lines 2 'migrated no VM' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV1"'
   lines 2 'source-lost skipped This run is for a command that only migrates' "$move"'; tell "Suspend-ClusterNode HV1 -Drain -Wait"' --only source-lost
   lines 1 'stuck FINDING .* HV1 was restarted while it ran WEB' "$move"'; tell "shutdown HV1 restart"' --only stuck
@@ -109,12 +109,12 @@ else
   confine_if_possible "$wsfcsim"
   # These may have a time limit of their own, so they are not blamed.
   export WSFCSIM_FAKETIME="$work/missing.so"
-  trial 0 'No finding in 3 runs\. Cut short, and so no evidence: stuck and source-lost\. Install the package libfaketime' \
+  trial 2 'Not judged: the runs stuck and source-lost were cut short\..* Install the package libfaketime' \
     cluster.scn --time-limit 40s -- "$mover" sleep arrived checked 6000
   trial 0 'stuck ok .* No finding in 3 runs\. wsfcsim: note' cluster.scn -- "$mover" listener ended checked
   for wait in timed sleep listener; do
-    trial 0 'stuck note .* Still waiting a real minute' cluster.scn --only stuck -- "$mover" "$wait" arrived checked
+    trial 2 'stuck note .* Still waiting a real minute.* Not judged' cluster.scn --only stuck -- "$mover" "$wait" arrived checked
   done
-  trial 0 'stuck note .* Still waiting a real minute' cluster.scn --only stuck -- sh -c 'until "$mover" sleep ended checked; do sleep 1; done'
+  trial 2 'stuck note .* Still waiting a real minute.* Not judged' cluster.scn --only stuck -- sh -c 'until "$mover" sleep ended checked; do sleep 1; done'
 fi
 end_trials

@@ -27,7 +27,7 @@ cp "$here/movers.scn" cluster.scn && cp "$here/mover.py" "$build/tests/mover" . 
 lacks=
 passes='stuck ok .* reported a failure .* No finding in 3 runs\. wsfcsim: note'
 false_success='stuck FINDING .* WEB is on HV1, not on HV2'
-cut_short='No finding in 2 runs\..* Cut short, and so no evidence: stuck\. wsfcsim: note'
+cut_short='Not judged: the run stuck was cut short\..* --skip stuck -- '
 
 stuck() {
   code=$1 pattern=$2
@@ -103,8 +103,8 @@ languages() {
   stuck 1 "$false_success" ./asan sleep arrived ignored 1200
   stuck 1 "$false_success" ./waits_for 20
   stuck 1 "$false_success" python3 mover.py listener 20 ignored
-  stuck 0 "$cut_short" python3 mover.py event 600 checked
-  stuck 0 "$cut_short" python3 mover.py listener 600 checked
+  stuck 2 "$cut_short" python3 mover.py event 600 checked
+  stuck 2 "$cut_short" python3 mover.py listener 600 checked
   # A program that hangs in silence is tried again, too.
   stuck 1 "$false_success" sh -c './mover sleep ended ignored; [ -z "${FAKETIME-}" ] || sleep 100000'
   # These keep the real clock.
@@ -124,8 +124,8 @@ languages() {
 }
 
 hours() {
-  endless='stuck ERROR .* Still waiting after 3 h.* Not judged: the command still polled after three hours'
-  trial 2 'stuck ERROR .* source-lost note .* Not judged' cluster.scn -- python3 mover.py sleep 1000000 checked
+  endless='stuck note .* Still waiting after 3 h.* It never ended.* Not judged: the run stuck was cut short'
+  trial 2 'stuck note .* It never ended.* source-lost note .* Not judged' cluster.scn -- python3 mover.py sleep 1000000 checked
   stuck_unconfined 2 "$endless" sh -c "$record"'; exec ./mover timed arrived checked'
   stuck 2 "$endless" sh -c 'until ./mover none ended ignored; sleep 5; ./mover look arrived checked; do :; done'
   # The library has no effect on these.  The first is statically linked, and starts a program for each look.
@@ -133,8 +133,8 @@ hours() {
     '  if (system("./mover none ended ignored") != 0) return 1;' '  for (int second = 0; second < 600; second++, sleep(1))' \
     '    if (system("./mover look arrived checked") == 0) return 0;' '  return 1;' '}' >static.c
   expect 0 '' cc -static static.c -o static
-  stuck 0 "$cut_short" ./static
-  stuck 0 "$cut_short" env -u LD_PRELOAD ./mover timed arrived checked 600
+  stuck 2 "$cut_short" ./static
+  stuck 2 "$cut_short" env -u LD_PRELOAD ./mover timed arrived checked 600
   stuck 1 "$false_success" env -u LD_PRELOAD ./mover sleep arrived ignored 200
   wait
   expect_no_files

@@ -106,9 +106,46 @@ expect 0 'The role ORDERS stays offline' rehearse "tell 'Stop-ClusterGroup ORDER
 expect 1 'lost quorum' rehearse 'tell "shutdown HV1 restart"' --only last-vote
 unset file
 
-# Gaps of all runs are printed, and --strict applies.
-expect 1 'Get-VMVideo' rehearse "$drain; tell Get-VMVideo; true" --only healthy --strict
-expect 0 '' rehearse "$drain; tell Get-VMVideo; true" --only healthy --strict --allow-gap Get-VMVideo
+# Without evidence there is no pass, and the printed command gives one.
+accept() {
+  printed=$(awk '/^  wsfcsim rehearse /, /^wsfcsim: /' out | sed '/^wsfcsim: /d; 1s/wsfcsim/"$wsfcsim"/')
+  expect 0 "$1" sh -c "$printed"
+}
+careful=$drain' "check node HV1 DrainStatus Completed"'
+gap='tell Get-VMVideo; '
+for strict in '' --strict; do
+  expect 2 '^Not judged: the command met 1 gap\.' rehearse "$gap$careful" $strict --junit report.xml
+  accept '^No finding in 4 runs'
+  expect 0 ' tests="7" failures="0" errors="6"' cat report.xml
+done
+expect 1 '^2 findings' rehearse "$gap$drain; true"
+export WSFCSIM_STRICT=0
+expect 0 '^No finding in 4 runs' rehearse "$gap$careful"
+unset WSFCSIM_STRICT
+has 'command Get-VMVideo'
+expect 2 '^Not judged' rehearse "tell \"#not-found it's [a]*b\"; $careful" --only healthy
+accept '^healthy +ok'
+# Strict mode in the environment must not change the command's exit code, which would hide a false success.
+expect 1 '^full +FINDING' env WSFCSIM_STRICT=1 "$wsfcsim" rehearse cluster.scn --only full -- \
+  sh -c 'echo "Suspend-ClusterNode HV1 -Drain -Wait" | "$wsfcsim" shell; [ -z "${WSFCSIM_STRICT-}" ]'
+expect 2 '^Not judged: the command met 1 gap and the runs full and stuck were cut short' \
+  rehearse "$gap$careful"' || tell "advance 4h"' --skip last-vote
+accept '^No finding in 1 run\.'
+expect 2 '^Not judged: the run full was cut short' rehearse "$careful || sleep 600" --skip stuck --time-limit 5s --junit report.xml
+accept '^No finding in 2 runs'
+expect 0 ' failures="0" errors="2"' cat report.xml
+stored='tell "Set-VMProcessor SQL01 -RelativeWeight 200"; '
+expect 0 'no result here depends on it' rehearse "$stored$drain" --only healthy
+expect 2 '^Not judged' rehearse "$stored$drain" --only healthy --strict
+quick='tell "Move-ClusterGroup SQL01 -Node HV2"'
+for options in '' '--skip stuck --skip source-lost' '--only stuck'; do
+  # shellcheck disable=SC2086 # there are several options
+  expect 2 '^Not judged: no fault could be tried' rehearse "$quick" $options
+  accept '^healthy +note'
+done
+# Only the second attempt, with the last host, is cut short.
+expect 2 '^Not judged: the run stays-off was cut short' rehearse "$rolls"'; tell "check node HV3 State Up" || tell "advance 4h"' --only stays-off
+has '^stays-off +note +HV3 does not come back'
 
 # The built-in cluster.
 expect 0 '^Enable-ClusterS2D$' "$wsfcsim" rehearse --print-scenario --storage S2D
@@ -164,7 +201,7 @@ expect 2 '' "$wsfcsim" rehearse missing.scn --junit report.xml -- true
 expect 0 ' errors="1"' cat report.xml
 
 # Commands that do not end.
-expect 0 'HV1 does not come back\. Still waiting after 3 h' rehearse "$drain"'; tell "shutdown HV1 restart wait"' --only stays-off
+expect 2 'HV1 does not come back\. Still waiting after 3 h' rehearse "$drain"'; tell "shutdown HV1 restart wait"' --only stays-off
 expect 2 'asks a question' rehearse 'while read -r answer; do :; done'
 expect 2 'Still running at the --time-limit' rehearse 'yes' --time-limit 2s
 expect 2 'Still running at the --time-limit' rehearse 'trap "" TERM; echo $$ >deaf; while :; do sleep 1; done' --time-limit 2s

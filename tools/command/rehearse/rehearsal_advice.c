@@ -10,35 +10,40 @@ enum { ADVISED_NAMES_MAX = 6, ADVISED_NODES_LEAST = 3 };
 
 /* --- command lines --- */
 
-static void add_option(const char *option, const char *value, struct text *text) {
+void rehearsal_add_option(const char *option, const char *value, struct text *text) {
   text_format(text, " %s%s", option, value != NULL ? " " : "");
   if (value != NULL)
     quoting_add(text, value, QUOTE_SHELL);
 }
 
 /* Another try must not replace the files of this one. */
-static bool is_repeated(const char *given, const char *added) {
+static bool is_repeated(const char *given, const char *replaced) {
   return strcmp(given, "--junit") != 0 && strcmp(given, "--write-stand-ins") != 0 &&
-         (strcmp(given, added) != 0 || strcmp(given, "--answer") == 0 ||
-          strcmp(given, "--skip") == 0);
+         (strcmp(given, replaced) != 0 || strcmp(given, "--answer") == 0);
 }
 
-void rehearsal_add_command(const struct command_line *line, const char *option, const char *value,
-                           struct text *text) {
+void rehearsal_add_command_with(const struct command_line *line, const char *replaced,
+                                const char *options, struct text *text) {
   text_add(text, "  wsfcsim rehearse");
   for (size_t i = 0; i < line->option_count; i++)
-    if (is_repeated(line->options[i].option->name, option))
-      add_option(line->options[i].option->name, line->options[i].value, text);
+    if (is_repeated(line->options[i].option->name, replaced))
+      rehearsal_add_option(line->options[i].option->name, line->options[i].value, text);
   for (size_t i = 0; i < line->operand_count; i++) {
-    if (i == line->before_separator) {
-      add_option(option, value, text);
-      text_add(text, " --");
-    }
+    if (i == line->before_separator)
+      text_format(text, "%s --", options);
     size_t dashes = strspn(line->operands[i], "-"); /* they need no quotes */
     text_format(text, " %.*s", (int)dashes, line->operands[i]);
     if (dashes == 0 || line->operands[i][dashes] != '\0')
       quoting_add(text, line->operands[i] + dashes, QUOTE_SHELL);
   }
+}
+
+void rehearsal_add_command(const struct command_line *line, const char *option, const char *value,
+                           struct text *text) {
+  struct text options = {0};
+  rehearsal_add_option(option, value, &options);
+  rehearsal_add_command_with(line, option, text_get(&options), text);
+  text_free(&options);
 }
 
 /* --- what was missing --- */
@@ -166,8 +171,7 @@ const char *rehearsal_choose_next_option(const struct rehearse_settings *setting
     text_add(text, "It may refuse to run on a node. To run it on another computer:\n");
     return "--management-computer";
   }
-  if (facts->reads_pending_restart && !settings->restart_pending &&
-      (outcome->judge.touched == 0 || rehearsal_misses_restart(outcome))) {
+  if (facts->reads_pending_restart && !settings->restart_pending && outcome->judge.touched == 0) {
     text_add(text, "It looked for a pending restart. To give every host one:\n");
     return "--restart-pending";
   }

@@ -4,8 +4,15 @@
 #include "tools/command/rehearse/rehearsal_runs.h"
 #include "tools/command/rehearse/rehearsal_stage.h"
 
-/* The user's command line with one more option, indented and without a line end. `value` may be
- * NULL. */
+/* A space and an option, quoted for a shell. `value` may be NULL. */
+void rehearsal_add_option(const char *option, const char *value, struct text *text);
+
+/* The user's command line without the option `replaced` and with `options`, indented and without a
+ * line end. */
+void rehearsal_add_command_with(const struct command_line *line, const char *replaced,
+                                const char *options, struct text *text);
+
+/* The same with one more option. `value` may be NULL. */
 void rehearsal_add_command(const struct command_line *line, const char *option, const char *value,
                            struct text *text);
 

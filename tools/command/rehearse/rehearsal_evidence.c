@@ -1,8 +1,6 @@
 #include "tools/command/rehearse/rehearsal_evidence.h"
 #include "sim/rehearsal/rehearsal_acts.h"
 #include "sim/rehearsal/rehearsal_finding.h"
-#include "sim/rehearsal/rehearsal_moves.h"
-#include "sim/rehearsal/rehearsal_steps.h"
 #include "sim/scenario/gap_summary.h"
 #include "sim/whatif/wording.h"
 #include "tools/command/common/folder_listing.h"
@@ -86,76 +84,7 @@ bool rehearsal_missed_something(const struct rehearsal_outcome *outcome) {
   for (size_t i = 0; i < outcome->gaps.count; i++)
     if (rehearsal_gap_fails_command(&outcome->gaps.gaps[i]))
       return true;
-  return script_facts_first(&outcome->facts, FACT_UNEXCUSED) != NULL ||
-         (script_facts_first(&outcome->facts, FACT_TASK_PROBLEM) != NULL &&
-          !rehearsal_allows_gap("behaviour", "a scheduled task that never runs"));
-}
-
-bool rehearsal_misses_restart(const struct rehearsal_outcome *outcome) {
-  return outcome->judge.healthy == NULL &&
-         rehearsal_acts_miss_restart(&outcome->judge, &outcome->facts) &&
-         rehearsal_missed_something(outcome);
-}
-
-static bool misses_step(const struct rehearsal_outcome *outcome) {
-  return outcome->judge.healthy == NULL &&
-         rehearsal_steps_unserviced_host(&outcome->judge) != CLUSTER_NONE;
-}
-
-static bool has_overtaken_job(const struct rehearsal_outcome *outcome) {
-  return rehearsal_gap_place(&outcome->gaps, REHEARSAL_JOB_GAP) != NULL;
-}
-
-static bool polls_without_end(const struct rehearsal_outcome *outcome) {
-  return outcome->ending == ENDING_WAITS &&
-         real_time_has_polled_for(&outcome->clock, REHEARSAL_WAIT_HOURS);
-}
-
-const char *rehearsal_lacking_evidence(const struct rehearsal_outcome *outcome) {
-  if (polls_without_end(outcome))
-    return "the command still polled after three hours of its own time";
-  if (rehearsal_misses_restart(outcome))
-    return "the command never reached its restart or shutdown";
-  if (misses_step(outcome))
-    return "a step between a pause and its resume was missing";
-  return has_overtaken_job(outcome) ? "a host went down before a job was awaited" : NULL;
-}
-
-static const char *host_name(const struct cluster *cluster, uint32_t node) {
-  return node < cluster->count[OBJECT_NODE] ? cluster_name(cluster, OBJECT_NODE, node)
-                                            : "a new node";
-}
-
-static void add_step(const struct lost_step *step, struct text *text) {
-  text_format(text, step->place[0] != '\0' ? "%s (%s)" : "%s%s", step->name, step->place);
-}
-
-void rehearsal_add_lost_steps(const struct rehearsal_outcome *outcome,
-                              const struct cluster *cluster, struct text *text) {
-  const struct rehearsal_judge *judge = &outcome->judge;
-  if (polls_without_end(outcome))
-    text_add(text, "It never ended, so what it would report is unknown.\nA careful program stops "
-                   "polling when the migration has ended in any way, and has a time limit.\n");
-  if (misses_step(outcome)) {
-    uint32_t node = rehearsal_steps_unserviced_host(judge);
-    add_step(&judge->nodes[node].missing, text);
-    text_format(
-        text,
-        " was not found while %s was paused, and that host was neither restarted nor updated.\n",
-        host_name(cluster, node));
-  }
-  if (misses_step(outcome) || rehearsal_misses_restart(outcome))
-    text_add(text,
-             "If the command does not need what is missing, --allow-gap NAME accepts that.\n");
-  if (!has_overtaken_job(outcome))
-    return;
-  text_format(text, "%s was %s although nothing had waited for the job of ",
-              host_name(cluster, judge->early_takedown.node), judge->early_takedown.verb);
-  add_step(&judge->overtaken_job, text);
-  text_add(text, ".\nHere the script was held until that job had ended, but Windows may still run "
-                 "it.\nWait-Job "
-                 "waits for it, unless its -Timeout is too short; --allow-gap '*job was awaited' "
-                 "accepts it as it is.\n");
+  return false;
 }
 
 /* Begins a sentence with them, unless there are none. Returns their number. */
@@ -178,30 +107,6 @@ void rehearsal_add_unjudged_acts(const struct rehearsal_evidence *evidence,
   size_t count = name_missed_acts(evidence->has_done, facts, " ", text);
   if (count > 0)
     text_format(text, " never ran, and %s not judged.", count > 1 ? "are" : "is");
-}
-
-void rehearsal_note_cut_run(struct rehearsal_evidence *evidence, enum rehearsal_run run,
-                            const struct rehearsal_outcome *outcome) {
-  evidence->was_cut_short[run] = rehearsal_is_mover(&outcome->judge) &&
-                                 outcome->ending >= ENDING_WAITS &&
-                                 outcome->ending <= ENDING_TOO_LONG;
-  evidence->lacks_faketime = outcome->clock.lacks_library;
-}
-
-void rehearsal_add_cut_runs(const struct rehearsal_evidence *evidence, struct text *text) {
-  struct string_list runs = {0};
-  for (enum rehearsal_run run = REHEARSAL_HEALTHY; run < REHEARSAL_RUN_COUNT; run++)
-    if (evidence->was_cut_short[run])
-      string_list_add(&runs, rehearsal_run_name(run));
-  if (runs.items.used > 0) {
-    text_add(text, " Cut short, and so no evidence: ");
-    wording_names(text, &runs, REHEARSAL_RUN_COUNT);
-    text_add(text, ".");
-    if (evidence->lacks_faketime)
-      text_add(text,
-               " Install the package libfaketime, which lets a program's time limit run out.");
-  }
-  string_list_free(&runs);
 }
 
 static void add_first_facts(const char *before, const struct string_list *facts,
@@ -246,6 +151,19 @@ static void add_survival(struct rehearsal_evidence *evidence, const struct rehea
   finding_end_sentence(text, judge->survival.place);
 }
 
+static void add_overtaken_job(const struct rehearsal_judge *judge, const struct cluster *cluster,
+                              struct text *text) {
+  uint32_t node = judge->early_takedown.node;
+  text_format(text, "%s was %s although nothing had waited for the job of %s",
+              node < cluster->count[OBJECT_NODE] ? cluster_name(cluster, OBJECT_NODE, node)
+                                                 : "a new node",
+              judge->early_takedown.verb, judge->overtaken_job.name);
+  finding_end_sentence(text, judge->overtaken_job.place);
+  text_add(text,
+           "Here the script was held until that job had ended, but Windows may still run it.\n"
+           "Wait-Job waits for it, unless its -Timeout is too short.\n");
+}
+
 void rehearsal_add_doubts(struct rehearsal_evidence *evidence,
                           const struct rehearsal_outcome *outcome, const struct cluster *cluster,
                           struct text *text) {
@@ -257,6 +175,9 @@ void rehearsal_add_doubts(struct rehearsal_evidence *evidence,
     evidence->needs_other_computer = true;
   if (rehearsal_gap_place(&outcome->gaps, REHEARSAL_SURVIVAL_GAP) != NULL)
     add_survival(evidence, &outcome->judge, cluster, text);
+  if (rehearsal_gap_place(&outcome->gaps, REHEARSAL_JOB_GAP) != NULL &&
+      is_new_remark(evidence, REHEARSAL_JOB_GAP))
+    add_overtaken_job(&outcome->judge, cluster, text);
   for (size_t i = 0; i < sizeof other_gap_remarks / sizeof other_gap_remarks[0]; i++)
     (void)add_gap_remark(evidence, &outcome->gaps, &other_gap_remarks[i], text);
 }

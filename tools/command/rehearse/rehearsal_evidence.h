@@ -10,8 +10,6 @@ struct rehearsal_evidence {
   struct string_list said;
   bool needs_other_computer;
   bool has_done[ACT_COUNT]; /* in any run */
-  bool was_cut_short[REHEARSAL_RUN_COUNT];
-  bool lacks_faketime;
 };
 
 /* Where the run first met this gap, as "patch.ps1:4" or "". NULL if it did not. */
@@ -23,18 +21,8 @@ bool rehearsal_allows_gap(const char *kind, const char *name);
 /* Other gaps return an empty or a usual value, and rarely change the course of a script. */
 bool rehearsal_gap_fails_command(const struct gap *gap);
 
-/* Whether the run met such a gap or an unknown command, or a task did not do its work. */
+/* Whether the run met such a gap. */
 bool rehearsal_missed_something(const struct rehearsal_outcome *outcome);
-
-/* Whether this is the healthy run, and something missing may have kept it from its restart. */
-bool rehearsal_misses_restart(const struct rehearsal_outcome *outcome);
-
-/* Why the run cannot pass although it has no finding, for the last line; or NULL. */
-const char *rehearsal_lacking_evidence(const struct rehearsal_outcome *outcome);
-
-/* The details of that reason, and how to overrule it. `cluster` supplies the names of nodes. */
-void rehearsal_add_lost_steps(const struct rehearsal_outcome *outcome,
-                              const struct cluster *cluster, struct text *text);
 
 /* The finding about a line that Windows refuses, if there is a new one. */
 void rehearsal_add_refusal(struct rehearsal_evidence *evidence,
@@ -44,13 +32,6 @@ void rehearsal_add_refusal(struct rehearsal_evidence *evidence,
 void rehearsal_add_doubts(struct rehearsal_evidence *evidence,
                           const struct rehearsal_outcome *outcome, const struct cluster *cluster,
                           struct text *text);
-
-/* Remembers a run that has ended with a note, if it was one of a mover that was cut short. */
-void rehearsal_note_cut_run(struct rehearsal_evidence *evidence, enum rehearsal_run run,
-                            const struct rehearsal_outcome *outcome);
-
-/* For the last line: the sentences about those runs, if any. */
-void rehearsal_add_cut_runs(const struct rehearsal_evidence *evidence, struct text *text);
 
 /* For the last line: a sentence about the acts of the script's text that no run has done, if any.
  */

@@ -9,6 +9,7 @@
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
 #include "tools/command/rehearse/rehearsal_fast_run.h"
+#include "tools/command/rehearse/rehearsal_shortfall.h"
 #include "tools/command/rehearse/rehearsal_verdict.h"
 #include "tools/command/rehearse/rehearsal_worker.h"
 #include "tools/command/rehearse/rehearsed_cluster.h"
@@ -24,19 +25,20 @@ struct rehearsal {
   struct rehearse_settings *settings;
   struct question_cluster *cluster;
   unsigned adaptations;
-  bool is_adapted;              /* the healthy run must be repeated on the new cluster */
-  bool has_passed;              /* any run, also on an earlier cluster */
-  const char *lacking_evidence; /* of the first run that was not judged */
+  bool is_adapted; /* the healthy run must be repeated on the new cluster */
+  bool has_passed; /* any run, also on an earlier cluster */
   char **command;
   struct script_sandbox *sandbox;
   struct rehearsal_outcome healthy;
   struct fast_trial fast_trial;
   struct rehearsal_printer printer;
   struct rehearsal_evidence evidence;
+  struct rehearsal_shortfall shortfall;
   struct gap_record gaps;
   struct string_list not_found;
   struct report report;
-  unsigned runs, skipped, unanswered, unjudged, findings;
+  unsigned runs, skipped, unanswered, findings;
+  bool has_tried_fault;
   enum rehearsal_run first_finding;
 };
 
@@ -73,16 +75,23 @@ static int record_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   if (verdict->text->failed)
     return complain("out of memory");
   rehearsal_print(&rehearsal->printer, run, verdict);
-  rehearsal->unjudged += grade == GRADE_UNJUDGED;
+  rehearsal->has_tried_fault |= run != REHEARSAL_HEALTHY && grade != GRADE_SKIPPED;
   rehearsal->runs += grade != GRADE_SKIPPED;
   rehearsal->skipped += grade == GRADE_SKIPPED;
   if (grade == GRADE_FINDING && rehearsal->findings++ == 0)
     rehearsal->first_finding = run;
+  enum scenario_end end = ends[grade];
+  size_t message = verdict->summary;
+  if (verdict->lacks_evidence) {
+    end = SCENARIO_UNUSABLE;
+    message = verdict->text->used;
+    text_add(verdict->text, "Not judged: the run was cut short, or met a gap.\n");
+  }
   snprintf(test, sizeof test, "rehearsal/%s", rehearsal_run_name(run));
-  if (!report_add(&rehearsal->report, test, ends[grade], text_get(verdict->text), 0,
-                  (double)(uv_hrtime() - began) / 1e9))
+  if (verdict->text->failed || !report_add(&rehearsal->report, test, end, text_get(verdict->text),
+                                           0, (double)(uv_hrtime() - began) / 1e9))
     return complain("out of memory");
-  rehearsal->report.cases[rehearsal->report.count - 1].message = verdict->summary;
+  rehearsal->report.cases[rehearsal->report.count - 1].message = message;
   return verdict->stops ? EXIT_UNUSABLE : EXIT_AS_EXPECTED;
 }
 
@@ -260,7 +269,7 @@ static void explain_storage(const struct rehearsal *rehearsal, enum rehearsal_ru
 
 /* A loop's next round may notice a fault that nothing checks after the last round. So a run without
  * a finding is repeated with the fault there. That attempt replaces `setup` and `outcome` only if
- * it has a finding. Returns an exit code, as above. */
+ * it has a finding, or is the first to be cut short. Returns an exit code, as above. */
 static int repeat_with_last(struct rehearsal *rehearsal, enum rehearsal_run run,
                             struct rehearsal_setup *setup, struct rehearsal_outcome *outcome) {
   struct rehearsal_setup last;
@@ -270,7 +279,9 @@ static int repeat_with_last(struct rehearsal *rehearsal, enum rehearsal_run run,
     result = complain("out of memory");
   else if (last.world != NULL)
     result = stage_run(rehearsal, run, &last, &again);
-  if (again.judge.finding.used == 0 || again.ending >= ENDING_REPLACED_CLUSTER) {
+  bool is_worse = again.judge.finding.used > 0 ||
+                  (rehearsal_was_cut_short(&again) && !rehearsal_was_cut_short(outcome));
+  if (!is_worse || again.ending >= ENDING_REPLACED_CLUSTER) {
     rehearsal_outcome_free(&again);
     rehearsal_setup_free(&last);
     return result;
@@ -310,8 +321,6 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   if (rehearsal->is_adapted)
     return EXIT_AS_EXPECTED;
   explain_storage(rehearsal, run, &verdict);
-  if (verdict.grade == GRADE_UNJUDGED && rehearsal->lacking_evidence == NULL)
-    rehearsal->lacking_evidence = rehearsal_lacking_evidence(outcome);
   if (verdict.grade == GRADE_FINDING && outcome->judge.finds_missing_node &&
       run != REHEARSAL_HEALTHY && run != REHEARSAL_OWN &&
       !rehearsal->healthy.judge.finds_missing_node)
@@ -319,13 +328,13 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
                 rehearsal_run_name(run));
   if (verdict.grade == GRADE_NOTE && outcome->ending == ENDING_WAITS && outcome->is_repairing)
     text_add(verdict.text, "The storage is still being repaired, so waiting is right.\n");
-  if (run != REHEARSAL_HEALTHY && verdict.grade <= GRADE_NOTE)
+  if (run != REHEARSAL_HEALTHY && verdict.grade <= GRADE_NOTE && !rehearsal_was_cut_short(outcome))
     result = examine_idle_run(rehearsal, run, outcome, &verdict);
   rehearsal->unanswered += verdict.grade == GRADE_NOTE && outcome->ending == ENDING_ASKS;
-  if (verdict.grade == GRADE_NOTE)
-    rehearsal_note_cut_run(&rehearsal->evidence, run, outcome);
-  bool is_shown = settings->only == REHEARSAL_RUN_COUNT || settings->only == run ||
-                  verdict.grade == GRADE_UNJUDGED || verdict.stops;
+  if (verdict.grade <= GRADE_NOTE)
+    verdict.lacks_evidence =
+        rehearsal_shortfall_note_run(&rehearsal->shortfall, settings, run, outcome);
+  bool is_shown = settings->only == REHEARSAL_RUN_COUNT || settings->only == run || verdict.stops;
   if (result != EXIT_AS_EXPECTED || !is_shown) {
     text_clear(&rehearsal->evidence.said.items);
     return result;
@@ -377,48 +386,81 @@ static int rehearse_healthy_run(struct rehearsal *rehearsal) {
   return result;
 }
 
-static void qualify_pass(const struct rehearsal *rehearsal, struct text *text) {
-  if (rehearsal->gaps.count > 0 && !rehearsal->evidence.needs_other_computer)
-    text_add(text, " That proves little if the command relies on the gaps below.");
-  rehearsal_add_unjudged_acts(&rehearsal->evidence, &rehearsal->healthy.facts, text);
-  if (rehearsal->evidence.needs_other_computer && !rehearsal->settings->from_outside)
-    text_add(text, " To rehearse it there, add --management-computer.");
+static bool is_listed(const struct rehearsal *rehearsal, enum rehearsal_run run) {
+  return rehearsal_run_applies(run, &rehearsal->healthy.judge) &&
+         (run != REHEARSAL_OWN || rehearsal->settings->faults.used > 0);
 }
 
-static void print_conclusion(const struct rehearsal *rehearsal) {
-  struct text text = {0};
-  bool passes = rehearsal->findings == 0 && rehearsal->unjudged == 0;
-  if (rehearsal->findings > 0)
-    text_format(&text, "%s in %s", wording_count(rehearsal->findings, "finding").text,
-                wording_count(rehearsal->runs, "run").text);
-  else if (!passes)
-    text_format(&text, "Not judged: %s", rehearsal->lacking_evidence);
-  else if (rehearsal->evidence.needs_other_computer)
-    text_add(&text, "No finding only if run from another computer");
-  else
-    text_format(&text, "No finding in %s", wording_count(rehearsal->runs, "run").text);
+/* --skip accepts that a fault is not tried, but not that there was none to try. */
+static bool has_skipped_possible_run(const struct rehearsal *rehearsal) {
+  const struct rehearse_settings *settings = rehearsal->settings;
+  bool has_skipped = settings->faults.used > 0 && !has_own_run(settings);
+  for (enum rehearsal_run run = REHEARSAL_FULL; run < REHEARSAL_OWN && !has_skipped; run++) {
+    struct rehearsal_setup setup = {0};
+    has_skipped =
+        (settings->skipped_runs >> run & 1) != 0 &&
+        rehearsal_set_up(&setup, run, rehearsal->cluster->world, &rehearsal->healthy.judge) &&
+        setup.world != NULL;
+    rehearsal_setup_free(&setup);
+  }
+  return has_skipped;
+}
+
+static bool lacks_fault(const struct rehearsal *rehearsal) {
+  enum rehearsal_run only = rehearsal->settings->only;
+  return !rehearsal->has_tried_fault && only != REHEARSAL_HEALTHY &&
+         (only != REHEARSAL_RUN_COUNT || !has_skipped_possible_run(rehearsal));
+}
+
+static void add_counts(const struct rehearsal *rehearsal, struct text *text) {
   if (rehearsal->skipped > 0)
-    text_format(&text, ". %s %s skipped", wording_count(rehearsal->skipped, "run").text,
+    text_format(text, " %s %s skipped.", wording_count(rehearsal->skipped, "run").text,
                 rehearsal->skipped > 1 ? "were" : "was");
   if (rehearsal->unanswered > 0)
-    text_format(&text, ". %s ended at a question",
-                wording_count(rehearsal->unanswered, "run").text);
-  text_add(&text, ".");
-  rehearsal_add_cut_runs(&rehearsal->evidence, &text);
-  if (rehearsal->findings > 0) {
-    text_add(&text, " To see the first finding, with the command's output:\n");
-    rehearsal_add_command(rehearsal->settings->line, "--only",
-                          rehearsal_run_name(rehearsal->first_finding), &text);
-  } else if (passes) {
-    qualify_pass(rehearsal, &text);
-  }
+    text_format(text, " %s ended at a question.", wording_count(rehearsal->unanswered, "run").text);
+}
+
+static void print_findings(const struct rehearsal *rehearsal) {
+  struct text text = {0};
+  text_format(&text, "%s in %s.", wording_count(rehearsal->findings, "finding").text,
+              wording_count(rehearsal->runs, "run").text);
+  add_counts(rehearsal, &text);
+  text_add(&text, " To see the first finding, with the command's output:\n");
+  rehearsal_add_command(rehearsal->settings->line, "--only",
+                        rehearsal_run_name(rehearsal->first_finding), &text);
   print_format(stdout, "%s\n", text_get(&text));
   text_free(&text);
 }
 
-static bool is_listed(const struct rehearsal *rehearsal, enum rehearsal_run run) {
-  return rehearsal_run_applies(run, &rehearsal->healthy.judge) &&
-         (run != REHEARSAL_OWN || rehearsal->settings->faults.used > 0);
+static void qualify_conclusion(const struct rehearsal *rehearsal, struct text *text) {
+  add_counts(rehearsal, text);
+  rehearsal_add_unjudged_acts(&rehearsal->evidence, &rehearsal->healthy.facts, text);
+  if (rehearsal->evidence.needs_other_computer && !rehearsal->settings->from_outside)
+    text_add(text, " It works only from another computer, so add --management-computer.");
+}
+
+/* Returns the exit code. */
+static int conclude_without_finding(struct rehearsal *rehearsal) {
+  const struct rehearse_settings *settings = rehearsal->settings;
+  struct rehearsal_shortfall *shortfall = &rehearsal->shortfall;
+  struct text text = {0};
+  int result = EXIT_AS_EXPECTED;
+  shortfall->lacks_fault = lacks_fault(rehearsal);
+  if (rehearsal_shortfall_add_reasons(shortfall, settings, &rehearsal->gaps, &text)) {
+    qualify_conclusion(rehearsal, &text);
+    rehearsal_shortfall_add_remedy(shortfall, settings, &rehearsal->gaps, &text);
+    result = report_add(&rehearsal->report, "rehearsal/evidence", SCENARIO_UNUSABLE,
+                        text_get(&text), 0, 0)
+                 ? EXIT_UNUSABLE
+                 : complain("out of memory");
+  } else if (settings->only == REHEARSAL_RUN_COUNT) {
+    text_format(&text, "No finding in %s.", wording_count(rehearsal->runs, "run").text);
+    qualify_conclusion(rehearsal, &text);
+  }
+  if (text.used > 0)
+    print_format(stdout, "%s\n", text_get(&text));
+  text_free(&text);
+  return result;
 }
 
 static int rehearse_runs(struct rehearsal *rehearsal) {
@@ -431,14 +473,12 @@ static int rehearse_runs(struct rehearsal *rehearsal) {
     if (result == EXIT_AS_EXPECTED &&
         (runs_all ? is_listed(rehearsal, run) : settings->only == run))
       result = rehearse_run(rehearsal, run);
-  if (result == EXIT_AS_EXPECTED && runs_all)
-    print_conclusion(rehearsal);
+  if (result == EXIT_AS_EXPECTED && rehearsal->findings == 0)
+    result = conclude_without_finding(rehearsal);
+  else if (result == EXIT_AS_EXPECTED && runs_all)
+    print_findings(rehearsal);
   (void)fflush(stdout);
-  if (result != EXIT_STOPPED && rehearsal->findings > 0)
-    return EXIT_DIFFERENCE;
-  return result == EXIT_AS_EXPECTED && (rehearsal->runs == 0 || rehearsal->unjudged > 0)
-             ? EXIT_UNUSABLE
-             : result;
+  return result != EXIT_STOPPED && rehearsal->findings > 0 ? EXIT_DIFFERENCE : result;
 }
 
 /* The report must never be greener than the exit code, which this returns. */
@@ -449,7 +489,9 @@ static int write_rehearsal_report(struct report *report, const char *path,
   for (size_t i = 0; i < report->count; i++)
     has_error = has_error || report->cases[i].end == SCENARIO_UNUSABLE;
   if (gap_failures->used > 0)
-    ok = report_add(report, "rehearsal/gaps", SCENARIO_DIFFERS, text_get(gap_failures), 0, 0);
+    ok = report_add(report, "rehearsal/gaps",
+                    result == EXIT_DIFFERENCE ? SCENARIO_DIFFERS : SCENARIO_UNUSABLE,
+                    text_get(gap_failures), 0, 0);
   if (result != EXIT_AS_EXPECTED && result != EXIT_DIFFERENCE && !has_error)
     ok = ok && report_add(report, "rehearsal/complete",
                           result == EXIT_STOPPED ? SCENARIO_STOPPED : SCENARIO_UNUSABLE,

@@ -114,19 +114,6 @@ static void count_causes(struct stage *stage) {
     outcome->precedes_finding[fact] = script_facts_first(&outcome->facts, fact) != NULL;
 }
 
-/* The judge's place must be that of the line. */
-static void hear_steps(struct rehearsal_judge *judge, const char *line) {
-  const char *command = script_fact_text(line, "lacks-command");
-  const char *module = script_fact_text(line, "lacks-module");
-  const char *job = script_fact_text(line, "open-job");
-  if (command != NULL && !rehearsal_allows_gap("command", command))
-    rehearsal_steps_hear_missing(judge, command);
-  if (module != NULL && !rehearsal_allows_gap("module", module))
-    rehearsal_steps_hear_missing(judge, module);
-  if (job != NULL && !judge->hears_task)
-    rehearsal_steps_hear_job(judge, job);
-}
-
 /* The jobs count for a while after a sleep.  Otherwise, on a busy computer, a job's wait would move
  * the clock before the script's next sleep begins. */
 static void hear_of_jobs(struct stage *stage, const char *jobs) {
@@ -142,6 +129,7 @@ static void hear_client(void *context, uint64_t client, const char *line) {
   const char *path = script_fact_text(line, "at"), *jobs = script_fact_text(line, "jobs");
   const char *resume = script_fact_text(line, "resumes");
   const char *unknown = script_fact_text(line, "not-found");
+  const char *open_job = script_fact_text(line, "open-job");
   script_facts_hear(&stage->outcome->facts, line);
   if (unknown != NULL && !rehearsal_allows_gap("command", unknown))
     script_facts_add(&stage->outcome->facts, FACT_UNEXCUSED, unknown);
@@ -163,7 +151,8 @@ static void hear_client(void *context, uint64_t client, const char *line) {
     place[0] = '\0';
   if (server_generation(stage->server) == 0)
     rehearsal_hosts_hear_line(&stage->outcome->judge, line);
-  hear_steps(&stage->outcome->judge, line);
+  if (open_job != NULL && !stage->outcome->judge.hears_task)
+    rehearsal_steps_hear_job(&stage->outcome->judge, open_job);
   if (stage->read_input != 0 && stage->process.runs && !stage->has_ended)
     rehearsed_process_forget_read(&stage->process);
   stage->read_input = 0;
@@ -352,34 +341,52 @@ static void serve_run(struct stage *stage) {
 }
 
 static void add_gaps(const struct gap_record *from, struct gap_record *to) {
-  struct gap room;
-  const struct gap *gap = NULL;
-  to->has_migration_code = to->has_migration_code || from->has_migration_code;
-  for (; from != NULL; from = from->stand_ins)
-    for (size_t i = 0; (gap = gap_record_at(from, i, &room)) != NULL; i++)
-      gap_record_add(to, gap->kind, gap->name, gap->place, gap->count);
+  struct text lines = {0};
+  gap_record_write(from, &lines);
+  gap_record_read(to, text_get(&lines));
+  to->unlisted += lines.failed;
+  text_free(&lines);
+}
+
+static bool has_command_gap(const struct gap_record *gaps, const char *name) {
+  for (size_t i = 0; i < gaps->count; i++)
+    if (strcmp(gaps->gaps[i].kind, "command") == 0 && object_name_is(gaps->gaps[i].name, name))
+      return true;
+  return false;
+}
+
+/* The modules take an unknown command such as Get-ClusterHealth for a mistake, and record no gap.
+ * But it may be the user's own, from a file that only the real hosts have. So may a task's script.
+ */
+static void add_missing_code(const struct script_facts *facts, struct gap_record *gaps) {
+  const char *task = script_facts_first(facts, FACT_UNSTARTED_TASK);
+  for (const char *name = NULL;
+       (name = string_list_next(&facts->lists[FACT_NOT_FOUND], name)) != NULL;)
+    if (!has_command_gap(gaps, name))
+      gap_record_add(gaps, "command", name, NULL, 1);
+  if (task != NULL)
+    gap_record_add(gaps, "behaviour", REHEARSAL_TASK_GAP, task, 1);
 }
 
 /* The summary has all gaps, but a verdict sees only those that the user has not accepted. */
 static void collect_gaps(struct stage *stage) {
   struct rehearsal_outcome *outcome = stage->outcome;
   const struct rehearsal_judge *judge = &outcome->judge;
-  struct gap_record all = {0};
-  size_t before_finding = outcome->gaps_before_finding;
-  add_gaps(server_gaps(stage->server), &all);
+  struct gap_record *gaps = &outcome->gaps;
+  size_t before_finding = outcome->gaps_before_finding, kept = 0;
+  add_gaps(server_gaps(stage->server), gaps);
   if (judge->survival.node != CLUSTER_NONE)
-    gap_record_add(&all, "behaviour", REHEARSAL_SURVIVAL_GAP, judge->survival.place, 1);
+    gap_record_add(gaps, "behaviour", REHEARSAL_SURVIVAL_GAP, judge->survival.place, 1);
   if (judge->overtaken_job.name[0] != '\0')
-    gap_record_add(&all, "behaviour", REHEARSAL_JOB_GAP, judge->overtaken_job.place, 1);
-  add_gaps(&all, stage->order->gaps);
-  for (size_t i = 0; i < all.count; i++) {
-    const struct gap *gap = &all.gaps[i];
-    if (!rehearsal_allows_gap(gap->kind, gap->name))
-      gap_record_add(&outcome->gaps, gap->kind, gap->name, gap->place, gap->count);
+    gap_record_add(gaps, "behaviour", REHEARSAL_JOB_GAP, judge->overtaken_job.place, 1);
+  add_missing_code(&outcome->facts, gaps);
+  add_gaps(gaps, stage->order->gaps);
+  for (size_t i = 0; i < gaps->count; i++)
+    if (!rehearsal_allows_gap(gaps->gaps[i].kind, gaps->gaps[i].name))
+      gaps->gaps[kept++] = gaps->gaps[i];
     else if (i < before_finding)
       outcome->gaps_before_finding--;
-  }
-  gap_record_clear(&all);
+  gaps->count = kept;
 }
 
 void rehearsal_stage_run(const struct rehearsal_order *order, const struct world *world,
@@ -407,7 +414,7 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
   } else {
     stage.tasks = (struct rehearsal_tasks){.server = stage.server,
                                            .sandbox = order->sandbox,
-                                           .problems = &outcome->facts.lists[FACT_TASK_PROBLEM],
+                                           .facts = &outcome->facts,
                                            .shows_output = order->shows_output};
     request_missing_vm[0] = '\0';
     serve_run(&stage);

@@ -26,6 +26,8 @@ enum { REHEARSAL_WAIT_HOURS = 3, REHEARSAL_SILENT_MINUTES = 2 };
 #define REHEARSAL_JOB_GAP      "a host that goes down before a job was awaited"
 #define REHEARSAL_SURVIVAL_GAP "going on after the restart of the own computer"
 
+#define REHEARSAL_TASK_GAP     "a scheduled task that never runs"
+
 struct rehearsal_order {
   char **command;
   uint64_t time_limit; /* microseconds of real time */
@@ -49,6 +51,11 @@ struct rehearsal_outcome {
   size_t gaps_before_finding;
   bool precedes_finding[FACT_COUNT];
 };
+
+/* Whether one of the rehearsal's limits has ended the command. */
+static inline bool rehearsal_was_cut_short(const struct rehearsal_outcome *outcome) {
+  return outcome->ending >= ENDING_WAITS && outcome->ending <= ENDING_TOO_LONG;
+}
 
 /* Runs the command on a copy of `world`. `healthy` is as for rehearsal_judge_begin(). */
 void rehearsal_stage_run(const struct rehearsal_order *order, const struct world *world,

@@ -1,9 +1,7 @@
 #include "tools/command/rehearse/rehearsal_tasks.h"
 
 #ifndef _WIN32
-#include "sim/rehearsal/script_facts.h"
 #include "sim/requests/world_hardware.h"
-#include "sim/whatif/wording.h"
 #include "tools/command/rehearse/rehearsal_litter.h"
 #include "tools/command/remote/cmd_syntax.h"
 #include <signal.h>
@@ -29,7 +27,8 @@ static const char task_launcher[] =
 struct rehearsal_task {
   uv_process_t child; /* first, so that callbacks find the task */
   struct rehearsal_task *older;
-  struct string_list words, *problems;
+  struct string_list words;
+  struct script_facts *facts;
   uint32_t node, result;
   uint64_t booted_at; /* its host, when the task was started */
   uint64_t client;    /* 0 until PowerShell has connected */
@@ -57,11 +56,13 @@ static void note_task_exit(uv_process_t *child, int64_t status, int number) {
   if (task->is_killed || task->result == 0 || task->result == TASK_NEEDS_RESTART)
     return;
   text_format(&sentence, "A task (%s) ", task_word(task, WORD_PLACE));
-  if (task->client == 0)
+  if (task->client == 0) {
     text_add(&sentence, "did not start. Its script or folder may not exist on the simulated host.");
-  else
+    script_facts_add(task->facts, FACT_UNSTARTED_TASK, task_word(task, WORD_PLACE));
+  } else {
     text_format(&sentence, "ended with the exit code %u.", task->result);
-  wording_add_once(task->problems, text_get(&sentence));
+  }
+  script_facts_add(task->facts, FACT_TASK_PROBLEM, text_get(&sentence));
   text_free(&sentence);
 }
 
@@ -89,11 +90,12 @@ static void start_task(struct rehearsal_tasks *tasks, const char *line) {
   const struct world *world = server_world(tasks->server);
   struct rehearsal_task *task = calloc(1, sizeof *task);
   if (task == NULL) {
-    wording_add_once(tasks->problems, "A task did not start: out of memory.");
+    script_facts_add(tasks->facts, FACT_TASK_PROBLEM, "A task did not start: out of memory.");
+    script_facts_add(tasks->facts, FACT_UNSTARTED_TASK, "");
     return;
   }
   cmd_split_arguments(line, CMD_QUOTES_OF_C, &task->words);
-  task->problems = tasks->problems;
+  task->facts = tasks->facts;
   task->node = cluster_find(world_cluster(world), OBJECT_NODE, task_word(task, WORD_HOST));
   task->runs = task->node != CLUSTER_NONE && task_word(task, WORD_ARGUMENTS)[0] != '\0' &&
                rehearsal_tasks_watch(tasks).running < RUNNING_TASKS_MAX && spawn_task(tasks, task);

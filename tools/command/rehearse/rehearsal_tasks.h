@@ -8,6 +8,7 @@
  *   #task-result ID                                       answered with its LastTaskResult
  *   #task-begins ID, and #task-exits CODE                 from the task itself
  */
+#include "sim/rehearsal/script_facts.h"
 #include "sim/server/server.h"
 #include "tools/command/sandbox/script_sandbox.h"
 
@@ -15,7 +16,7 @@ struct rehearsal_tasks {
   /* Set by the owner */
   struct server *server;
   const struct script_sandbox *sandbox; /* or NULL */
-  struct string_list *problems;         /* receives a sentence about each task that fails */
+  struct script_facts *facts;           /* receives those about each task that fails */
   bool shows_output;
   /* Zero at first */
   struct rehearsal_task *newest;

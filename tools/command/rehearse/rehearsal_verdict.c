@@ -110,14 +110,19 @@ static void describe_ending(const struct rehearsal_outcome *outcome, struct text
 static void add_reservations(const struct rehearsal_outcome *outcome, struct text *text) {
   const char *real_clock = script_facts_first(&outcome->facts, FACT_REAL_CLOCK);
   const char *real_cmdlet = script_facts_first(&outcome->facts, FACT_REAL_CMDLET);
-  if (real_clock != NULL && outcome->ending >= ENDING_WAITS && outcome->ending <= ENDING_TOO_LONG)
+  if (real_clock != NULL && rehearsal_was_cut_short(outcome))
     text_format(text,
                 "The script contains %s, which does not follow the simulated time, so its own time "
                 "limit may not have worked.\n",
                 real_clock);
+  if (outcome->ending == ENDING_WAITS &&
+      real_time_has_polled_for(&outcome->clock, REHEARSAL_WAIT_HOURS))
+    text_add(text, "It never ended, so what it would report is unknown.\nA careful program stops "
+                   "polling when the migration has ended in any way, and has a time limit.\n");
   if (real_cmdlet != NULL)
     text_format(text, "%s is not simulated, so no option answers it.\n", real_cmdlet);
-  if (rehearsal_gap_place(&outcome->gaps, "a scheduled task that never runs") != NULL)
+  if (rehearsal_gap_place(&outcome->gaps, REHEARSAL_TASK_GAP) != NULL &&
+      script_facts_first(&outcome->facts, FACT_UNSTARTED_TASK) == NULL)
     text_add(text, "Tasks with a trigger or of other programs never run here, so what the command "
                    "leaves to one is not judged.\n");
 }
@@ -168,17 +173,13 @@ static void describe_run(const struct rehearse_settings *settings,
   verdict->grade = grade == GRADE_OK && text->used > without_notes ? GRADE_NOTE : grade;
 }
 
-/* A run that has only ended too early, or has overtaken a job, needs no further option. */
+/* A run that has only ended too early needs no further option. */
 static void explain_unjudged_run(const struct rehearse_settings *settings,
-                                 const struct rehearsal_outcome *outcome,
-                                 const struct cluster *cluster, struct rehearsal_verdict *verdict) {
+                                 const struct rehearsal_outcome *outcome, struct text *text) {
   if (!outcome->precedes_finding[FACT_NO_CLUSTER])
-    rehearsal_add_possible_cause(outcome, verdict->text);
-  if (!verdict->stops)
-    rehearsal_add_lost_steps(outcome, cluster, verdict->text);
-  if ((verdict->stops && outcome->judge.moves.only_started.items.used == 0) ||
-      (outcome->judge.healthy == NULL && rehearsal_missed_something(outcome)))
-    rehearsal_add_next_step(settings, outcome, verdict->text);
+    rehearsal_add_possible_cause(outcome, text);
+  if (outcome->judge.moves.only_started.items.used == 0 || rehearsal_missed_something(outcome))
+    rehearsal_add_next_step(settings, outcome, text);
 }
 
 void rehearsal_describe(const struct rehearse_settings *settings,
@@ -194,16 +195,14 @@ void rehearsal_describe(const struct rehearse_settings *settings,
   rehearsal_add_doubts(evidence, outcome, cluster, text);
   if (verdict->grade == GRADE_FINDING)
     return;
-  if (verdict->stops || rehearsal_lacking_evidence(outcome) != NULL) {
-    verdict->grade = GRADE_UNJUDGED;
-    explain_unjudged_run(settings, outcome, cluster, verdict);
-  } else if (text->used > verdict->remarks) {
+  if (verdict->stops)
+    explain_unjudged_run(settings, outcome, text);
+  else if (text->used > verdict->remarks)
     verdict->grade = GRADE_NOTE;
-  }
-  if (is_refused)
+  if (is_refused) {
     verdict->grade = GRADE_FINDING;
-  if (verdict->grade >= GRADE_FINDING && (is_refused || !verdict->stops))
     verdict->summary = verdict->remarks;
+  }
 }
 
 /* --- printing --- */

@@ -8,8 +8,9 @@ enum rehearsal_grade { GRADE_OK, GRADE_NOTE, GRADE_FINDING, GRADE_SKIPPED, GRADE
 
 struct rehearsal_verdict {
   enum rehearsal_grade grade;
-  bool stops;        /* the further runs would prove nothing */
-  struct text *text; /* lines, which may begin with a sentence about the run's faults */
+  bool stops;          /* the further runs would prove nothing */
+  bool lacks_evidence; /* the run was cut short, or met a gap that prevents a pass */
+  struct text *text;   /* lines, which may begin with a sentence about the run's faults */
   /* Where these begin in it */
   size_t summary; /* the sentence of the finding, or else 0 */
   size_t remarks; /* the lines that no other run repeats */

@@ -6,6 +6,7 @@
 #include "tools/command/run/report.h"
 #include "tools/command/subcommands.h"
 #include <string.h>
+#include <uv.h>
 
 static bool read_run_name(const struct command_option *option, const char *text, void *field) {
   enum rehearsal_run *run = field;
@@ -60,8 +61,8 @@ static const struct command_option rehearse_option_table[] = {
     {"--skip", "RUN", read_skipped_run,
      OPTION_FIELD(struct rehearse_settings, skipped_runs, unsigned),
      .expected = "full, stuck, last-vote, stays-off, slow, source-lost or own",
-     .help = "Leaves out a run, as for a script that tolerates a missing node on purpose. The "
-             "option can be repeated."},
+     .help = "Leaves out a run, as for a script that tolerates a missing node on purpose, or a run "
+             "that is cut short. The option can be repeated."},
     {"--fault", "LINE", read_fault, OPTION_FIELD(struct rehearse_settings, faults, struct text),
      .expected = "a line of a scenario, such as 'fault host HV3 crash in 10min'",
      .help =
@@ -140,6 +141,13 @@ static int rehearse_on_cluster(struct rehearse_settings *settings) {
   return result;
 }
 
+/* A strict client would fail for its own gaps, and so hide a false success. */
+static void keep_strict_mode_from_command(struct gap_options *gaps) {
+  gaps->strict = gap_options_policy(gaps).rule == GAPS_ARE_STRICT;
+  if (gaps->strict)
+    (void)uv_os_unsetenv(GAP_STRICT_VARIABLE);
+}
+
 static int rehearse_command(const struct command_line *line) {
   /* The question about patching reads what decides whether a VM can be live-migrated. */
   struct rehearse_settings settings = {.line = line,
@@ -157,6 +165,7 @@ static int rehearse_command(const struct command_line *line) {
   if (settings.junit != NULL && !output_check(settings.junit, &report_junit_output, NULL, error))
     result = complain("rehearse: --junit: %s", error);
   settings.gaps.prints_note = true;
+  keep_strict_mode_from_command(&settings.gaps);
   if (gap_options_export(&settings.gaps) != EXIT_AS_EXPECTED)
     result = EXIT_UNUSABLE;
   if (result == EXIT_AS_EXPECTED)
@@ -181,7 +190,8 @@ const struct subcommand rehearse_subcommand = {
         "down, a host does not come back, or drains, updates and repairs are slow. That last "
         "run is only for PowerShell. For a command that only migrates VMs, a migration "
         "fails, or its source crashes. Exits with 1 if the command risks an outage, reports a "
-        "false success or waits for ever for a migration, and with 2 if it cannot be judged. The "
+        "false success or waits for ever for a migration, and with 2 if it cannot be judged, as "
+        "after a gap, a run that was cut short, or if no fault could be tried. The "
         "cluster is a built-in one, or any FILE that 'wsfcsim whatif' reads. pwsh starts with "
         "the modules, and Start-Sleep passes simulated time. Each run has a new sandbox without "
         "a network, and none of its files is kept.",

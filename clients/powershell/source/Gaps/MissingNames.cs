@@ -95,8 +95,6 @@ namespace Wsfcsim
                         Rehearsal.Tell("not-found", missing.CommandName);
                     if (!IsMistake(missing.CommandName))
                         Gaps.Record(GapKind.Command, missing.CommandName);
-                    if (Library.IsRehearsal)
-                        MissingSteps.HearCommand(missing.CommandName);
                     break;
                 case IOException failure when RunningScript.Command is not CmdletInfo { Name: not "New-Object" }:
                     StrayPaths.Examine(failure);

@@ -118,7 +118,7 @@ namespace Wsfcsim
                 return;
             if (RunningScript.Cmdlet?.MyInvocation is InvocationInfo call)
                 CheckNames(call);
-            CallStackFrame[] frames = RunningScript.Frames.Reverse().ToArray(); // a file's first one has its parameters
+            CallStackFrame[] frames = RunningScript.Frames.Reverse().ToArray();
             foreach (CallStackFrame frame in frames)
                 if (frame.Position?.StartScriptPosition.GetFullScript() is string script)
                     Scripts.GetValue(script, _ => ReadScript(script, frame, frame == frames[0]));
@@ -158,7 +158,7 @@ namespace Wsfcsim
         {
             bool isTyped = isOutermost && !HostCommands.IsRemote && !Library.IsJob;
             if (frame.ScriptName is string file ? ScriptPlace.IsUsers(file) : isTyped)
-                ScriptActs.Read(script, frame.ScriptName, frame.InvocationInfo?.BoundParameters);
+                ScriptActs.Read(script, frame.ScriptName);
             const string OwnName = @"(\$env:ComputerName|\[(System\.)?Environment\]::MachineName|\(hostname\))";
             if (Regex.IsMatch(script, $@"(?i)-(in|eq|contains)\s+{OwnName}|{OwnName}\s+-(in|eq)\b"))
                 Tell("compares-own-name", "yes");

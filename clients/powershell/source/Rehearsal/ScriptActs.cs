@@ -44,18 +44,13 @@ namespace Wsfcsim
             Files = new();
         private static readonly Queue<string> Loaded = new();
 
-        // A function counts once the script names it. The value tells whether only optional code does.
-        private static readonly Dictionary<string, bool> Named = new(StringComparer.OrdinalIgnoreCase);
+        // A function counts once the script names it.
+        private static readonly HashSet<string> Named = new(StringComparer.OrdinalIgnoreCase);
         private static readonly List<(string Name, Ast Body, Source Source)> Functions = new();
-        private static readonly HashSet<(Ast Body, bool IsOptional)> Examined = new();
+        private static readonly HashSet<Ast> Examined = new();
 
-        /// <summary>One text of the script. Optional code is left out by the script's own arguments.</summary>
-        private record struct Source(
-            Func<Ast, string> PlaceOf,
-            Func<Ast, bool> IsOptional,
-            string? Folder,
-            bool HasCodeInStrings
-        );
+        /// <summary>One text of the script.</summary>
+        private record struct Source(Func<Ast, string> PlaceOf, string? Folder, bool HasCodeInStrings);
 
         private static (string, Regex) Act(string kind, string pattern) => (kind, new($@"^({pattern})\b", Options));
 
@@ -67,16 +62,15 @@ namespace Wsfcsim
                     Loaded.Enqueue(file);
         }
 
-        /// <summary>Call this after reading the running scripts, whose arguments are known.</summary>
         internal static void ReadLoadedFiles()
         {
             lock (Texts)
                 while (Loaded.Count > 0)
                     if (Loaded.Dequeue() is string file && File.Exists(file))
-                        HostDrives.Try(() => Read(File.ReadAllText(file), file, null));
+                        HostDrives.Try(() => Read(File.ReadAllText(file), file));
         }
 
-        internal static void Read(string text, string? file, Dictionary<string, object>? arguments)
+        internal static void Read(string text, string? file)
         {
             string PlaceOf(Ast node) =>
                 file != null
@@ -87,9 +81,7 @@ namespace Wsfcsim
                 if (!Texts.Add(text))
                     return;
                 ScriptBlockAst script = Parser.ParseInput(text, out _, out _);
-                Func<Ast, bool> isOptional =
-                    arguments != null ? new ParameterGuards(script, arguments).LeaveOut : _ => false;
-                Examine(script, new Source(PlaceOf, isOptional, Path.GetDirectoryName(file), RunsText.IsMatch(text)));
+                Examine(script, new Source(PlaceOf, Path.GetDirectoryName(file), RunsText.IsMatch(text)));
                 ExamineNamedFunctions();
             }
         }
@@ -101,15 +93,9 @@ namespace Wsfcsim
             {
                 before = Examined.Count;
                 foreach ((string name, Ast body, Source source) in Functions.ToArray())
-                    if (Named.TryGetValue(name, out bool isOptional) && Examined.Add((body, isOptional)))
-                        Examine(body, isOptional ? source with { IsOptional = _ => true } : source);
+                    if (Named.Contains(name) && Examined.Add(body))
+                        Examine(body, source);
             } while (Examined.Count > before);
-        }
-
-        private static void Name(string name, Ast node, Source source)
-        {
-            if (!Named.TryGetValue(BareName(name), out bool wasOptional) || wasOptional)
-                Named[BareName(name)] = source.IsOptional(node);
         }
 
         private static string BareName(string name) => name.Substring(name.LastIndexOfAny(['\\', ':']) + 1);
@@ -140,7 +126,7 @@ namespace Wsfcsim
                         Report("restart", node, source);
                         break;
                     case VariableExpressionAst { VariablePath.IsDriveQualified: true } item: // ${function:NAME}
-                        Name(item.VariablePath.UserPath, node, source);
+                        Named.Add(BareName(item.VariablePath.UserPath));
                         break;
                     case StringConstantExpressionAst text:
                         ExamineString(text.Value, node, source);
@@ -170,7 +156,7 @@ namespace Wsfcsim
         // A string can name a function or a file, or be the code of a task.
         private static void ExamineString(string text, Ast node, Source source)
         {
-            Name(text, node, source);
+            Named.Add(BareName(text));
             if (
                 source.Folder != null
                 && Regex.Match(text, @"(?<![$\w])\w[\w\\/.-]*\.psm?1\b", Options) is { Success: true } name
@@ -179,10 +165,7 @@ namespace Wsfcsim
             if (!source.HasCodeInStrings || node.Extent.Text == text || IsMessage(node))
                 return;
             string code = Regex.Replace(text, @"(?s)^(powershell|pwsh|-).*?\b(c|command)\s+[""']?", "", Options);
-            Examine(
-                Parser.ParseInput(code, out _, out _),
-                new Source(_ => source.PlaceOf(node), _ => source.IsOptional(node), source.Folder, false)
-            );
+            Examine(Parser.ParseInput(code, out _, out _), new Source(_ => source.PlaceOf(node), source.Folder, false));
         }
 
         private static bool IsMessage(Ast text) =>
@@ -195,6 +178,6 @@ namespace Wsfcsim
                 );
 
         private static void Report(string kind, Ast node, Source source) =>
-            Rehearsal.Tell(source.IsOptional(node) ? "optional-act" : "act", $"{kind} {source.PlaceOf(node)}");
+            Rehearsal.Tell("act", $"{kind} {source.PlaceOf(node)}");
     }
 }

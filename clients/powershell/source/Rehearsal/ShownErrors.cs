@@ -39,7 +39,6 @@ namespace Wsfcsim
             )
                 return;
             _last = newest;
-            MissingSteps.HearDisplayed(error);
             string place = error.Exception.Data[PlaceKey] as string ?? ScriptPlace.Current();
             if (place == "") // the error has ended the script, whose output is shown then
                 place = HostTasks.Origin ?? "";
