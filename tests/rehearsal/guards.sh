@@ -60,14 +60,14 @@ expect 2 'restarted no node' in_wsl wsfcsim rehearse -- sh -c "$all; xdg-open . 
 reached stub.exe
 expect 0 '' in_wsl wsfcsim powershell -- -NoProfile -Command "sh -c '$all'"
 reached clip.exe code stub.exe viewer.exe
-expect 0 '' in_wsl wsfcsim powershell -- -NoProfile -Command "& '$project/PsExec.exe'; 1 | clip.exe; Start-Process code -Wait;
+expect 0 '' in_wsl wsfcsim powershell --allow-gap '*/PsExec.exe' -- -NoProfile -Command "& '$project/PsExec.exe'; 1 | clip.exe; Start-Process code -Wait;
   & (Get-Command stub.exe); xdg-open '$project/PsExec.exe'; xdg-open ."
 reached clip.exe code stub.exe xdg-open
 some="sc.exe; clip.exe; stub.exe"
 expect 0 '' in_wsl wsfcsim serve -- pwsh -NoProfile -Command "$some"
 reached clip.exe stub.exe
 if ! wsfcsim serve -- wsfcsim remote NODE1 -- exit 2>&1 | grep 'root may not'; then
-  expect 0 'command .*sc.exe' in_wsl wsfcsim serve -- wsfcsim remote NODE1 -- "powershell -Command $system/sc.exe; $some"
+  expect 0 'command .*sc.exe' in_wsl wsfcsim serve --allow-gap '*sc.exe' -- wsfcsim remote NODE1 -- "powershell -Command $system/sc.exe; $some"
   reached clip.exe stub.exe
 fi
 expect 2 'restarted no node' in_wsl wsfcsim rehearse -- wsfcsim powershell -- -NoProfile -Command "$system/clip.exe; $some"
@@ -77,7 +77,7 @@ reached stub.exe
 switches=1
 if ! sandbox_problem wsfcsim; then
   switches='0 1'
-  expect 0 '' in_wsl env -u WSFCSIM_UNCONFINED wsfcsim powershell -- -NoProfile -Command "$system/sc.exe; $some"
+  expect 0 '' in_wsl env -u WSFCSIM_UNCONFINED wsfcsim powershell --allow-gap '*sc.exe' -- -NoProfile -Command "$system/sc.exe; $some"
   reached clip.exe stub.exe
 fi
 
