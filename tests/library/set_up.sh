@@ -61,7 +61,7 @@ for question in '--lose each' --patch --size; do
 done
 wsfcsim lab page t.scn --out page.html >out 2>&1 # it warns even in a build that lacks the page
 has 't.scn:2: warning: this line does not hold'
-expect 0 '^warning: t.scn:2: check failed' wsfcsim rehearse t.scn --only healthy -- run_lines status \
+expect 1 '^warning: t.scn:2: check failed' wsfcsim rehearse t.scn --only healthy -- run_lines status \
   'Move-ClusterVirtualMachineRole web -Node B'
 expect 1 'set-up has failed: t.scn:2$' wsfcsim rehearse t.scn --only healthy --strict --junit report.xml -- run_lines status \
   'Move-ClusterVirtualMachineRole web -Node B'
@@ -73,7 +73,7 @@ lacks warning
 # A check of the history runs, also among the settings of a study.
 write 'Stop-VM web -TurnOff' 'Start-VM web' 'check never vm web VmState Off'
 expect 0 'warning: t.scn:4: check failed' wsfcsim whatif t.scn --lose each
-expect 0 '^warning: t.scn:4: check failed' wsfcsim rehearse t.scn --only healthy -- run_lines status \
+expect 1 '^warning: t.scn:4: check failed' wsfcsim rehearse t.scn --only healthy -- run_lines status \
   'Move-ClusterVirtualMachineRole web -Node B'
 write 'horizon 1h' 'Stop-VM web -TurnOff' 'Start-VM web' 'check ever vm web VmState Off'
 expect 0 '' wsfcsim whatif t.scn
