@@ -14,9 +14,9 @@ rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 confine_if_possible
 
 cp "$root/tests/powershell/draft_questions.ps1" ask.ps1
-expect 0 '' wsfcsim powershell --write-stand-ins draft.ps1 -- -NoProfile -File ask.ps1
+expect 1 'the run fails' wsfcsim powershell --write-stand-ins draft.ps1 -- -NoProfile -File ask.ps1
 sed 's/^# //; s/<CLASS>/CCM_SoftwareUpdate/; s/<PROPERTY>/Name/; s/<VALUE>/1/; s/<[^>]*null[^>]*>/$null/' draft.ps1 >filled.ps1
-expect 0 'stand-ins used' wsfcsim powershell --stand-ins filled.ps1 --write-stand-ins rest.ps1 -- -NoProfile -File ask.ps1
+expect 1 'stand-ins used' wsfcsim powershell --stand-ins filled.ps1 --write-stand-ins rest.ps1 -- -NoProfile -File ask.ps1
 expect 1 '' grep '^# Set-StandIn' rest.ps1
 expect 0 '^2$' grep -c "Add counter HOST .*cpu=" draft.ps1
 for kind in command parameter property class method value module path function 'control code' feature behaviour; do

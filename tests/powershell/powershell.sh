@@ -24,11 +24,4 @@ export WSFCSIM_UNCONFINED=1 # for a plain pwsh; the tests that follow the manual
 modules=$(sh "$root/tools/build/pester" "$work") || skip "$modules"
 
 WSFCSIM_LIBRARY=$library LD_LIBRARY_PATH=$(dirname "$library") PSModulePath=$tested:$modules XDG_CACHE_HOME=$work/cache NO_COLOR=1 \
-  "$pwsh" -NoProfile -NonInteractive -Command "
-    \$ErrorActionPreference = 'Stop'
-    Import-Module Pester -MinimumVersion 5.0 -MaximumVersion 5.99
-    Import-Module FailoverClusters, Hyper-V, Wsfcsim
-    \$ErrorActionPreference = 'Continue'
-    \$result = Invoke-Pester ('$tests' -split '\\n') -PassThru -Output Normal
-    \"\$(\$result.PassedCount) tests\"
-    exit [int](\$result.FailedCount + \$result.FailedBlocksCount + \$result.FailedContainersCount -gt 0)"
+  "$pwsh" -NoProfile -NonInteractive -Command ". '$root/tests/powershell/Invoke-TestFiles.ps1' ('$tests' -split '\\n'); exit \$LASTEXITCODE"

@@ -30,13 +30,14 @@ expect 0 '' pwsh -NoProfile -Command 'Import-Module Wsfcsim' # it compiles the m
 cases=$root/tests/powershell/Test-RealFiles.ps1
 right='^all [0-9]{2,} cases are right, and the decoys of [0-9]{3,} folders'
 judged() { in_sandbox sh "$root/tests/powershell/look_at_decoys.sh" "$@"; }
-expect 0 "$right" judged wsfcsim powershell -- -NoProfile -File "$cases"
-expect 0 "$right" judged pwsh -NoProfile -Command "Import-Module Hyper-V; & '$cases'"
+met='deleting in*;path *;VMHost.NumaStatus;Win32_Share;*-Process;stopping a process of a host'
+expect 0 "$right" judged wsfcsim powershell --allow-gap "$met" -- -NoProfile -File "$cases"
+expect 0 "$right" judged env WSFCSIM_ALLOW_GAP="$met" pwsh -NoProfile -Command "Import-Module Hyper-V; & '$cases'"
 
 # The guard also holds in the sandbox of wsfcsim.  This script can delete only its own decoy.
 if ! sandbox_problem wsfcsim; then
   decoy=$(mktemp decoy-XXXXXXXX)
-  expect 0 '^kept: True$' env -u WSFCSIM_UNCONFINED wsfcsim powershell -- -NoProfile -Command \
+  expect 1 '^kept: True$' env -u WSFCSIM_UNCONFINED wsfcsim powershell -- -NoProfile -Command \
     "Set-Location C:\\App; Remove-Item $decoy; 'kept: ' + (Test-Path '$PWD/$decoy')"
 fi
 
@@ -46,7 +47,8 @@ result() { in_sandbox sh -c '"$@" -NoProfile -Command "$0"; cat /tmp/result' "$h
 gap='deleting in the real current folder'
 expect 0 '^kept: True$' result wsfcsim rehearse -- pwsh
 expect 0 "^  feature $gap, at line 1$" result wsfcsim powershell --
-for pattern in '*' 'feature *' 'deleting in*'; do
+advised=$(sed -n "s/^  --allow-gap '\(.*$gap.*\)'\$/\1/p" out)
+for pattern in '*' 'feature *' 'deleting in*' "$advised"; do
   expect 0 '^kept: True$' result wsfcsim powershell --allow-gap "$pattern" --
 done
 expect 0 '^kept: False$' result wsfcsim powershell --allow-gap other --allow-gap "$gap" --

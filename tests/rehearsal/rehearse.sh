@@ -144,7 +144,8 @@ for options in '' '--skip stuck --skip source-lost' '--only stuck'; do
   accept '^healthy +note'
 done
 # Only the second attempt, with the last host, is cut short.
-expect 2 '^Not judged: the run stays-off was cut short' rehearse "$rolls"'; tell "check node HV3 State Up" || tell "advance 4h"' --only stays-off
+expect 2 '^Not judged: the run stays-off was cut short' rehearse "$rolls"'; tell "check node HV3 State Up" || sleep 600' --only stays-off \
+  --time-limit 5s
 has '^stays-off +note +HV3 does not come back'
 
 # The built-in cluster.
@@ -201,7 +202,7 @@ expect 2 '' "$wsfcsim" rehearse missing.scn --junit report.xml -- true
 expect 0 ' errors="1"' cat report.xml
 
 # Commands that do not end.
-expect 2 'HV1 does not come back\. Still waiting after 3 h' rehearse "$drain"'; tell "shutdown HV1 restart wait"' --only stays-off
+expect 0 'HV1 does not come back\. Still waiting after 3 h' rehearse "$drain"'; tell "shutdown HV1 restart wait"' --only stays-off
 expect 2 'asks a question' rehearse 'while read -r answer; do :; done'
 expect 2 'Still running at the --time-limit' rehearse 'yes' --time-limit 2s
 expect 2 'Still running at the --time-limit' rehearse 'trap "" TERM; echo $$ >deaf; while :; do sleep 1; done' --time-limit 2s

@@ -3,6 +3,7 @@
 # Usage: ansible.sh BUILD ROOT POWERSHELL WORK
 set -u
 command -v ansible >/dev/null || { echo 'install ansible-core' && exit 77; }
+allowed_gaps='/bin/true;username of Ansible?s win_service;Ansible?s become;the DLL kernel32.dll'
 # shellcheck source=tests/remote/real_hosts.sh
 . "$2/tests/remote/real_hosts.sh"
 # shellcheck source=tests/remote/ansible_windows.sh

@@ -3,6 +3,7 @@
 # end of the kept process.  Usage: kept.sh BUILD ROOT POWERSHELL WORK
 # shellcheck disable=SC2016,SC2317 # the lines are for PowerShell, and expect calls the functions
 set -u
+allowed_gaps='HKLM:\Kept'
 # shellcheck source=tests/remote/real_hosts.sh
 . "$2/tests/remote/real_hosts.sh"
 export WSFCSIM_KEEP_POWERSHELL=1 WSFCSIM_SSH_SHELL=powershell

@@ -1,5 +1,5 @@
 # What the tests with a real PowerShell on simulated hosts have in common; sourced with their arguments, which are
-# BUILD ROOT POWERSHELL WORK.  It runs the test again as the command of a server.
+# BUILD ROOT POWERSHELL WORK.  It runs the test again as the command of a server, which allows the gaps in $allowed_gaps.
 # shellcheck shell=sh
 build=$1 root=$2 tools=$3 work=$4
 skip() {
@@ -16,8 +16,9 @@ if [ -z "${WSFCSIM_SERVER-}" ]; then
   mkdir -p "$work"
   export PATH="$build:${pwsh%/*}:$PATH" XDG_CACHE_HOME="$tools/cache" WSFCSIM_LIBRARY="$build/libclusapi.so.0"
   confine_if_possible
-  exec wsfcsim serve --listen 127.0.0.1:0 -- sh "$0" "$@" </dev/null
+  exec wsfcsim serve --listen 127.0.0.1:0 --allow-gap "${allowed_gaps:-none}" -- sh "$0" "$@" </dev/null
 fi
+unset WSFCSIM_ALLOW_GAP # only the server allows them
 cd "$work" || exit 1
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"

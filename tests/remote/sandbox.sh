@@ -3,6 +3,7 @@
 # Each start of PowerShell costs a second, so one script has many checks.  Usage: sandbox.sh BUILD ROOT POWERSHELL WORK
 # shellcheck disable=SC2016 # the lines are for PowerShell
 set -u
+allowed_gaps='HKLM:\Software\Other;waiting for the restart of the own computer'
 # shellcheck source=tests/remote/real_hosts.sh
 . "$2/tests/remote/real_hosts.sh"
 on() { wsfcsim remote "$1" --status-file status -- "$2"; }

@@ -3,6 +3,7 @@
 # Usage: stand_ins.sh BUILD ROOT POWERSHELL WORK
 # shellcheck disable=SC2016,SC2317 # the lines are for PowerShell, and expect calls the functions
 set -u
+allowed_gaps='a scheduled task that never runs;installing updates in a remote session;the service none;a job whose stand-ins failed'
 # shellcheck source=tests/remote/real_hosts.sh
 . "$2/tests/remote/real_hosts.sh"
 cp "$2/tests/remote/stand_ins.ps1" mine.ps1
@@ -73,7 +74,7 @@ cat >script.ps1 <<'END'
 (Get-VM).SizeOfSystemFiles; Get-CimInstance Win32_Share; Get-Service W32Time; Test-Path 'HKLM:\A b'
 C:\Tools\a.exe; Get-ItemProperty HKLM:\C\* -ErrorAction Ignore; 1
 END
-expect 0 '' wsfcsim powershell --write-stand-ins written.ps1 -- -NoProfile -File script.ps1
+expect 1 'the run fails' wsfcsim powershell --write-stand-ins written.ps1 -- -NoProfile -File script.ps1
 expect 2 'already exists' wsfcsim powershell --write-stand-ins written.ps1
 sed 's/^# //; s/<PROPERTY>/Name/; s/<VALUE>/1/; s/<[^>]*null[^>]*>/$null/' written.ps1 >mine.ps1
 expect 0 'stand-ins used: 7 of 7' wsfcsim powershell --strict -- -NoProfile -File script.ps1

@@ -6,6 +6,7 @@ set -u
 for needed in /usr/bin/ansible-playbook /usr/lib/python3/dist-packages/winrm /usr/bin/go /usr/share/gocode/src/github.com/masterzen/winrm; do
   [ -e "$needed" ] || { echo 'install ansible-core, python3-winrm, golang-go and golang-github-masterzen-winrm-dev' && exit 77; }
 done
+allowed_gaps='Ansible?s win_updates;.NET System.Security.Principal.IdentityReference'
 # shellcheck source=tests/remote/real_hosts.sh
 . "$2/tests/remote/real_hosts.sh"
 # shellcheck source=tests/remote/ansible_windows.sh

@@ -29,10 +29,15 @@ static void list_cut_runs(const struct rehearsal_shortfall *shortfall, struct st
       string_list_add(runs, rehearsal_run_name(run));
 }
 
+/* What the command waits for has not come, so these hours of waiting are the run's evidence. */
+static bool waits_rightly(enum rehearsal_run run, const struct rehearsal_outcome *outcome) {
+  return outcome->ending == ENDING_WAITS && (run == REHEARSAL_STAYS_OFF || outcome->is_repairing);
+}
+
 bool rehearsal_shortfall_note_run(struct rehearsal_shortfall *shortfall,
                                   const struct rehearse_settings *settings, enum rehearsal_run run,
                                   const struct rehearsal_outcome *outcome) {
-  shortfall->was_cut_short[run] = rehearsal_was_cut_short(outcome);
+  shortfall->was_cut_short[run] = rehearsal_was_cut_short(outcome) && !waits_rightly(run, outcome);
   if (shortfall->was_cut_short[run] && outcome->clock.lacks_library)
     shortfall->lacks_faketime = true;
   return shortfall->was_cut_short[run] || list_failing_gaps(settings, &outcome->gaps, NULL) > 0;

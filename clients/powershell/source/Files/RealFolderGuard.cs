@@ -182,7 +182,7 @@ namespace Wsfcsim
                 .Any(one => one.Name == "TestDrive" && HostFolders.IsIn(real, one.Root.TrimEnd('/')))
             || MissingNames.IsPestersOwn();
 
-        // A pattern such as * is meant for strict mode, and must not turn a protection off.
+        // A pattern such as * only accepts the gap, and must not turn a protection off.
         private static bool IsAllowed =>
             (Environment.GetEnvironmentVariable("WSFCSIM_ALLOW_GAP") ?? "")
                 .Split(';')
