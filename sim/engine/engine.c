@@ -155,6 +155,9 @@ static void follow(struct engine *engine, const struct change *change) {
     engine->moved_at[change->subject] = engine->now;
     engine->owner_changed = true;
     return;
+  case PROPERTY_VM_HOST:
+    engine->vm_moved = true;
+    return;
   case PROPERTY_NODE_POWER:
     if (change->after != 0)
       follow_boot(engine, change->subject);

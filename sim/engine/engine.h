@@ -118,6 +118,7 @@ struct engine {
   bool starved;              /* a view begins or ends later than it should, for want of memory */
   bool rewritten;            /* views were added, removed or exchanged: store them whole */
   bool owner_changed;        /* a group has moved since sim/requests last looked; not state */
+  bool vm_moved;             /* the same for a VM and its host */
   /* Differences from Windows that sim/requests has yet to record; not state. */
   bool restarted_while_paused, lost_maintenance;
   uint32_t lacked_multichannel;  /* migrations that SMB Multichannel would speed up; not state */

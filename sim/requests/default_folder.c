@@ -37,6 +37,7 @@ void default_folder_expect_move(struct world *world, uint32_t vm, uint32_t desti
   for (size_t i = 0; i < world->default_folder_count; i++)
     if (world->default_folder_vms[i].vm == vm)
       world->default_folder_vms[i].files_going = destination;
+  world->default_folder_is_moving = true;
 }
 
 static bool has_file_in_default_folder(const struct cluster *cluster, uint32_t vm) {
@@ -61,11 +62,14 @@ static void follow_default_folder_vm(struct world *world, struct default_folder_
   watched->host = host;
   if (watched->files_going != CLUSTER_NONE && !vm_move_is_active(cluster, watched->vm))
     watched->files_going = CLUSTER_NONE;
+  world->default_folder_is_moving |= watched->files_going != CLUSTER_NONE;
 }
 
 void default_folder_meet_moves(struct world *world) {
-  if (world->muted || world_history_replays(world))
-    return;
+  if (world->muted || world_history_replays(world) ||
+      (!world->engine->vm_moved && !world->default_folder_is_moving))
+    return; /* a look at every VM after every step would take quadratic time */
+  world->engine->vm_moved = world->default_folder_is_moving = false;
   for (size_t i = 0; i < world->default_folder_count; i++) {
     struct default_folder_vm *watched = &world->default_folder_vms[i];
     if (watched->vm < world_cluster(world)->count[OBJECT_VM] &&

@@ -33,6 +33,7 @@ struct world {
   uint64_t overdue_moves;                       /* see placement_differences_of_sites() */
   struct default_folder_vm *default_folder_vms; /* see default_folder.h */
   size_t default_folder_count;
+  bool default_folder_is_moving;
   struct migration_verdict verdict; /* see world_migration_verdict() */
 };
 

@@ -112,7 +112,8 @@ void gap_summary_add_pattern(const struct gap *gap, struct text *out) {
   snprintf(name, sizeof name, "%s %s", gap->kind, gap->name);
   for (const char *at = name; *at != '\0'; at++)
     text_add_n(out, strchr("';`[]*", *at) != NULL ? "?" : at, 1);
-  /* Its exact name would turn off the guard of RealFolderGuard.cs, so the advice would lose files. */
+  /* Its exact name would turn off the guard of RealFolderGuard.cs, so the advice would lose files.
+   */
   if (strcmp(gap->name, "deleting in the real current folder") == 0)
     text_add(out, "*");
 }

@@ -115,6 +115,15 @@ static bool skip_bracket(struct reading *reading, const char *start, bool *in_li
   return found;
 }
 
+/* Letters and digits mean nothing special, and most of a line consists of them. */
+static size_t count_alphanumeric(const char *p) {
+  size_t count = 0;
+  while (((p[count] | ' ') >= 'a' && (p[count] | ' ') <= 'z') ||
+         (p[count] >= '0' && p[count] <= '9'))
+    count++;
+  return count;
+}
+
 /* Copies one word to `out`; returns where it ends, or NULL when a quote stays open.  Between "A"
  * and "B" of a list the comma is a word of its own, so that those in the quotes are not taken for
  * it. */
@@ -137,6 +146,7 @@ static const char *take_word(const char *start, char *out, size_t room, struct w
     }
     if (skip_bracket(&reading, start, in_list))
       continue;
+    size_t plain = count_alphanumeric(reading.p);
     enum character is = look(reading.p, &size);
     bool quote = opens(&reading, is, start);
     if (is == BLANK || *reading.p == ';' || *reading.p == '|' ||
@@ -151,7 +161,7 @@ static const char *take_word(const char *start, char *out, size_t room, struct w
     if (quote)
       open_quote(&reading, is, size);
     else
-      copy(&reading, size);
+      copy(&reading, plain > 0 ? plain : size);
     word->quoted = word->quoted || quote;
     if (ends)
       break;
