@@ -1,5 +1,6 @@
 """Uses `wsfcsim powershell` and a plain pwsh in a terminal. sandbox.sh starts this, in its folders."""
 
+import contextlib
 import fcntl
 import os
 import pty
@@ -9,6 +10,7 @@ import struct
 import sys
 import termios
 import time
+from pathlib import Path
 
 PATIENCE_SECONDS = 120
 CURSOR_QUESTION, CURSOR_ANSWER = b"\x1b[6n", b"\x1b[1;1R"
@@ -95,13 +97,26 @@ def use_interactive_session():
     assert b"history" not in terminal.seen, terminal.seen
 
 
+def is_stopped_pwsh(process, marker):
+    with contextlib.suppress(OSError):  # the process may have ended
+        return "(pwsh) T" in (process / "stat").read_text() and marker.encode() in (process / "cmdline").read_bytes()
+    return False
+
+
 def stop_and_continue():
     """Ctrl-Z gives the terminal back to the shell, also if a server is between them."""
     terminal = Terminal(command=("env", "PS1=shell:", "sh", "-i"))
-    terminal.type("""wsfcsim serve -- wsfcsim powershell -- -NoProfile -Command '"re" + "ady"; [Console]::ReadLine() * 2'\r""")
+    script = f'"re" + "ady"; [Console]::ReadLine() * 2 # {os.getpid()}'
+    terminal.type(f"wsfcsim serve -- wsfcsim powershell -- -NoProfile -Command '{script}'\r")
     terminal.expect("ready")
     terminal.type("\x1a")
     terminal.expect("shell:")
+    # The shell waits only for the server. Until PowerShell has stopped too, it could take the next line.
+    deadline = time.monotonic() + PATIENCE_SECONDS
+    while not any(is_stopped_pwsh(process, script) for process in Path("/proc").glob("[0-9]*")):
+        if time.monotonic() > deadline:
+            terminal.fail("PowerShell to stop")
+        time.sleep(0.01)
     terminal.type("echo $((6 * 7)); fg; exit\r")
     terminal.expect("42")
     terminal.expect("ReadLine")
