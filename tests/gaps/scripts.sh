@@ -81,6 +81,7 @@ expect 1 'the set-up has failed' ps refused.scn 1
 expect 1 'these errors were displayed' ps lab.scn 'Invoke-Wsfcsim check role SQL01 OwnerNode NODE2; 1'
 expect 0 'no result here depends on it' ps lab.scn 'Set-VMProcessor SQL01 -RelativeWeight 200'
 gap='$null = (Get-VM SQL01).SizeOfSystemFiles'
+expect 1 'the script itself has failed' ps lab.scn '$env:WSFCSIM_ALLOW_GAP = "Get-Tpm"; Get-Tpm'
 allow='$env:WSFCSIM_ALLOW_GAP = "*Size*"'
 expect 0 'allowed' ps lab.scn "$allow; $gap"
 expect 1 'the run fails' ps lab.scn "$allow; $gap; \$env:WSFCSIM_ALLOW_GAP = ''; $gap"

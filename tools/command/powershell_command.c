@@ -163,7 +163,7 @@ static int start_session(const struct powershell_options *options, char **comman
 static int powershell_command(const struct command_line *line) {
   char modules[MODULES_ROOM], error[512];
   struct scenario_file file;
-  struct powershell_options options = {.gaps.is_client = true};
+  struct powershell_options options = {.gaps = {.is_client = true, .runs_script = true}};
   size_t own = own_operands(line);
   const char *path = own > 0 ? line->operands[0] : NULL;
   int stored = command_line_store(line, &options);

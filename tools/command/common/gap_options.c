@@ -68,6 +68,11 @@ int gap_options_conclude(const struct gap_options *options, const struct gap_rec
     gap_summary_print_as_client(&policy, record);
   else
     gap_summary_print(&policy, record);
+  if (options->runs_script && status != EXIT_AS_EXPECTED && record->count > 0 &&
+      policy.rule != GAPS_ARE_LISTED && options->stand_ins_to_write == NULL)
+    (void)complain("the script itself has failed, perhaps for lack of an answer. --allow-gap "
+                   "supplies none.\nTo supply the answers, fill in the file that --write-stand-ins "
+                   "FILE drafts, and give it to --stand-ins.");
   if (options->stand_ins_to_write != NULL &&
       !stand_in_file_write(options->stand_ins_to_write, record))
     return EXIT_UNUSABLE;

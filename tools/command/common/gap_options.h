@@ -9,6 +9,7 @@ struct gap_options {
   bool strict;
   bool is_client;      /* set by the subcommand: its gaps also go to a server, if there is one */
   bool prints_note;    /* set by the subcommand: also without strict mode (see struct gap_policy) */
+  bool runs_script;    /* set by the subcommand: stand-ins would reach its command */
   bool only_lists;     /* set by the subcommand: the session is no test, unless it is strict */
   struct text allowed; /* each pattern, followed by a semicolon */
   const char *stand_ins, *stand_ins_to_write;

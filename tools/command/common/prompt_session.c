@@ -1,6 +1,6 @@
 #include "tools/command/common/prompt_session.h"
 #include "sim/text/characters.h"
-#include "sim/text/file_identity.h"
+#include "tools/command/common/folder_listing.h"
 #include "tools/command/remote/pwsh_arguments.h"
 #include <string.h>
 #include <uv.h>
