@@ -2,7 +2,7 @@
 #include "sim/labs/lab_description.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
-#include "tools/command/common/terminal_text.h"
+#include "sim/text/terminal_safety.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <uv.h>
