@@ -32,7 +32,7 @@ for level in 2012 '2012 R2'; do
   done
 done
 
-# Criterion passes a test that meets a gap, but the project does not.
+# A test that meets a gap fails the suite.
 cat >>migrate_test.c <<'END'
 Test(strict, meets_a_gap) {
   char answer[64];
@@ -41,5 +41,5 @@ Test(strict, meets_a_gap) {
 }
 END
 cmake --build build --target migrate_test >../gap.log
-! ctest --test-dir build -R '^migrate_test$' >../gap.log 2>&1 || { echo 'a test with a gap has passed' && exit 1; }
-grep 'Regex=.*strict mode fails' ../gap.log
+! ctest --test-dir build -R '^migrate_test$' --output-on-failure >../gap.log 2>&1 || { echo 'a test with a gap has passed' && exit 1; }
+grep "WSFCSIM_ALLOW_GAP='control code CLUSCTL_CLUSTER_GET_CLUSDB_TIMESTAMP'" ../gap.log

@@ -81,6 +81,7 @@ BeforeAll {
         ($Command -match '\| Format-' ? "''" : '$r.Count'), "'== 2'", '$r | Out-String -Width 1000', "'== 3'"
         $typed = $typed -replace '(?<=\| Format-.*|\)\.[\w.]+) -WarningAction Ignore'
         $output = $typed + ($probes -replace '^', 'interrupt after 24h ') | & $program shell "$TestDrive/$Cluster.scn" 2>&1
+        $output = $output.Where({ "$_" -like 'wsfcsim: these were used*' }, 'Until') # the list of gaps comes last
         $null, $errors, $count, $view, $state = "$($output -join "`n")`n" -split '(?m)^== \d\n'
         @{
             errors = $errors -or $LASTEXITCODE -eq 2 ? 'an error' : 'none'

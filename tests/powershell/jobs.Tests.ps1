@@ -102,7 +102,7 @@ Describe 'A job of Hyper-V' {
         { Start-Sleep 600 }
         { Step-SimulatedTime 10min }
         { Assert-Wsfcsim advance 10min }
-        { Restart-Computer SPARE -Force -Wait }
+        { Wsfcsim\Restart-Computer SPARE -Force -Wait }
     ) {
         $job = Restart-VM WEB01, NEW01 -ComputerName NODE2 -Force -AsJob
         & $_

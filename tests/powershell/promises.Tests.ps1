@@ -46,7 +46,7 @@ if (Get-PendingReboot HV2) { Restart-Computer HV2 -Force }
 $null = Resume-ClusterNode HV2
 '@
         $LASTEXITCODE | Should -Be 2
-        $output | Should -Match 'healthy +ERROR'
+        $output | Should -Match 'Not judged: the command met 1 gap'
         $output | Should -Match 'The restart \(s.ps1:2\) never ran'
     }
 
