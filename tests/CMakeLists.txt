@@ -252,6 +252,7 @@ foreach(source ${PROJECT_SOURCE_DIR}/docs/examples/move_vm.c library/wrong_calls
   target_include_directories(${name} PRIVATE ${PROJECT_BINARY_DIR}/include)
   target_link_libraries(${name} PRIVATE libclusapi libresutils Threads::Threads)
 endforeach()
+target_compile_definitions(eight_threads PRIVATE _GNU_SOURCE) # for setenv()
 foreach(name wrong_calls documented_refusals find_properties property_tables parameter_blocks database_values notify_event batch_notifications eight_threads failed_calls scenario_lines)
   add_test(NAME library_${name} COMMAND ${name})
   set_tests_properties(library_${name} PROPERTIES LABELS "quick" TIMEOUT 120)

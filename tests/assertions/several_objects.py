@@ -17,6 +17,7 @@ from pathlib import Path
 
 BUILD, ROOT = map(Path, sys.argv[1:])
 
+GAPS = {"WSFCSIM_ALLOW_GAP": "equal names of VMs;moving a stopped VM without -MigrationType;Clear-ClusterNode on a node *"}
 CLUSTER = [
     *(f"host {name} memory=64GiB" for name in "ABCD"),
     "network LAN bandwidth=10Gbit",
@@ -93,7 +94,7 @@ def in_program(lines, checks):
     """Returns the time at which the lines end, and whether each check fails; or None if a line is invalid."""
     output = subprocess.run(
         [BUILD / "tests/run_lines", "all", *lines, *checks],
-        env={**os.environ, "WSFCSIM_SCENARIO": "first.scn", "WSFCSIM_CLOCK": "virtual", "WSFCSIM_CALL": "0"},
+        env={**os.environ, "WSFCSIM_SCENARIO": "first.scn", "WSFCSIM_CLOCK": "virtual", "WSFCSIM_CALL": "0", **GAPS},
         capture_output=True, text=True, check=True,
     ).stdout
     answers = [json.loads(line) for line in output.splitlines()]

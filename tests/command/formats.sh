@@ -26,7 +26,7 @@ go_on() {
   [ $? -le 1 ] || { cat report && return 2; }
   sed -n 's/^  - //p' report | grep -vxE '[0-9a-f]{16}' | sort >recorded
   sed -n 's/^  + //p' report | grep -vxE '[0-9a-f]{16}' | sort | diff recorded - || return
-  sed -n '$s/.* digest //p' report | grep .
+  sed -n 's/.* commands, .* digest //p' report | grep .
 }
 
 found=0

@@ -13,7 +13,8 @@ with_advice() (
   "$runner" "$@"
 )
 
-only_listing() (export WSFCSIM_STRICT=0 && "$1")
+with_rule() (export WSFCSIM_STRICT="$1" && "$2")
+only_listing() { with_rule 0 "$1"; }
 
 # cross EXIT_CODE RUNNER: the function RUNNER meets the chosen gaps, and passes its arguments on as options.
 # It must fail for each of these gaps, and pass with what it has printed.

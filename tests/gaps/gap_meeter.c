@@ -1,5 +1,5 @@
-/* A ClusAPI program that meets a gap and succeeds. With the name of a file, it leaves a line in that
- * file's buffer, and ends while another thread waits for a line from a pipe. */
+/* A ClusAPI program that meets a gap and succeeds. With the name of a file, it leaves a line in
+ * that file's buffer, and ends while another thread waits for a line from a pipe. */
 #include "tests/gaps/meet_gap.h"
 #include <pthread.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Each kind of gap fails a scenario and a ClusAPI program by default, and the exceptions do not (docs/gaps.md).
 # Usage: programs.sh BUILD ROOT WORK
-# shellcheck disable=SC2317 # expect and cross call the functions
+# shellcheck disable=SC2016,SC2317 # inner shells expand the variables, and expect and cross call the functions
 set -u
 build=$1 root=$2 work=$3
 rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
@@ -49,7 +49,7 @@ done <all
 
 # --- a setting on which nothing depends ---
 meet 'behaviour Set-VMProcessor -RelativeWeight' 'Set-VMProcessor SQL01 -RelativeWeight 200'
-strictly() (export WSFCSIM_STRICT=1 && "$1")
+strictly() { with_rule 1 "$1"; }
 for interface in linked suite served run connected piped; do
   expect 0 'RelativeWeight.*no result here depends on it' "$interface"
   expect 1 'strict mode fails' strictly "$interface"

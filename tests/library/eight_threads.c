@@ -4,6 +4,7 @@
 #include <pthread.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <wsfcsim.h>
 
 enum { THREADS = 8, ROUNDS = 200, UNITS = 64 };
@@ -74,6 +75,7 @@ static void *run(void *seed) {
 
 int main(void) {
   pthread_t threads[THREADS];
+  (void)setenv("WSFCSIM_ALLOW_GAP", "moving a stopped VM without -MigrationType", 1);
   HCLUSTER cluster = OpenCluster(NULL);
   if (cluster == NULL)
     return printf("no cluster: %u\n", GetLastError()), 1;

@@ -159,7 +159,8 @@ def database(cluster):
 @functools.cache
 def collected(cluster):
     path = str(folder(cluster) / "collected.json")
-    derive("powershell", *settled(cluster), "--", "-File", ROOT / "clients/collector/Export-WsfcsimInventory.ps1", path)
+    collector = ROOT / "clients/collector/Export-WsfcsimInventory.ps1"
+    derive("powershell", *settled(cluster), "--allow-gap", "value VirtualMachine.CPUUsage", "--", "-File", collector, path)
     return (path,)
 
 

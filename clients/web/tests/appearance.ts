@@ -76,6 +76,8 @@ export async function animationsEnd(page: Page): Promise<void> {
 }
 
 export async function assertTidy(page: Page): Promise<void> {
+  // After a resize, the page measures itself in one frame and is drawn again in the next.
+  for (let frame = 0; frame < 3; frame++) await page.evaluate(() => new Promise(requestAnimationFrame));
   await animationsEnd(page);
   assert.deepEqual(await page.evaluate(layoutFaults), []);
 }
