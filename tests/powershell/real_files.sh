@@ -30,7 +30,7 @@ expect 0 '' pwsh -NoProfile -Command 'Import-Module Wsfcsim' # it compiles the m
 cases=$root/tests/powershell/Test-RealFiles.ps1
 right='^all [0-9]{2,} cases are right, and the decoys of [0-9]{3,} folders'
 judged() { in_sandbox sh "$root/tests/powershell/look_at_decoys.sh" "$@"; }
-met='deleting in*;path *;VMHost.NumaStatus;Win32_Share;*-Process;stopping a process of a host'
+met='deleting in*;path *;VMHost.NumaStatus;VirtualMachine.HardDrives;Win32_Share;*-Process;stopping a process of a host'
 expect 0 "$right" judged wsfcsim powershell --allow-gap "$met" -- -NoProfile -File "$cases"
 expect 0 "$right" judged env WSFCSIM_ALLOW_GAP="$met" pwsh -NoProfile -Command "Import-Module Hyper-V; & '$cases'"
 

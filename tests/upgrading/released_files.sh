@@ -43,6 +43,14 @@ differences_of() {
 
 commands_of() { awk '/^----$/ { is_output = 1 } /^$/ { is_output = 0 } !is_output && /^[^#]/' "$1"; }
 
+# serve_session FILE STATUS: a line that fails only under today's rules fails the run, so only a file that differs may
+# give exit code 1.  The advice repeats such a line, and is left out.
+# shellcheck disable=SC2317 # expect calls it
+serve_session() {
+  "$wsfcsim" serve "$1" -- echo served >served 2>&1
+  [ $? -le "$2" ] && sed '/^wsfcsim: the run fails, because this line of the set-up/,$d' served
+}
+
 check_session() {
   differences=$(differences_of "$1") count=$(commands_of "$1" | wc -l)
   status=$((differences > 0))
@@ -52,7 +60,7 @@ check_session() {
   expect $status '' "$wsfcsim" shell "$1" --json </dev/null
   has_notes 1
   expect 0 "^$count\$" grep -c '^{"line"' said
-  expect 0 '' "$wsfcsim" serve "$1" -- true
+  expect 0 '^served$' serve_session "$1" $status
   has_notes 1
   has_invalid "$1"
   cat "$1" >rewritten.scn
