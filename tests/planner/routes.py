@@ -160,7 +160,8 @@ def database(cluster):
 def collected(cluster):
     path = str(folder(cluster) / "collected.json")
     collector = ROOT / "clients/collector/Export-WsfcsimInventory.ps1"
-    derive("powershell", *settled(cluster), "--allow-gap", "value VirtualMachine.CPUUsage", "--", "-File", collector, path)
+    gaps = "value VirtualMachine.CPUUsage;a renewed dynamic MAC address"
+    derive("powershell", *settled(cluster), "--allow-gap", gaps, "--", "-File", collector, path)
     return (path,)
 
 

@@ -3,6 +3,7 @@
 # WSFCSIM_SAMPLE selects a part of the cmdlets.  WSFCSIM_CMDLETS=PATTERN selects those that match instead.
 # With the pattern *, which tools/test --release sets, an exception that is no longer needed is an error.
 BeforeAll {
+    . $PSScriptRoot/gap_list.ps1
     Push-Location $TestDrive # some cmdlets write reports into the current folder
     $text = (Get-Content "$PSScriptRoot/../console/agreement.txt") -match '^[^#]'
     $script:program = Join-Path (Split-Path $env:WSFCSIM_LIBRARY) wsfcsim
@@ -80,8 +81,7 @@ BeforeAll {
         $typed = @($Setup -replace '^(?=[A-Z])', 'interrupt after 24h ') + "'== 0'", "`$r = @($Command -WarningAction Ignore)", "'== 1'",
         ($Command -match '\| Format-' ? "''" : '$r.Count'), "'== 2'", '$r | Out-String -Width 1000', "'== 3'"
         $typed = $typed -replace '(?<=\| Format-.*|\)\.[\w.]+) -WarningAction Ignore'
-        $output = $typed + ($probes -replace '^', 'interrupt after 24h ') | & $program shell "$TestDrive/$Cluster.scn" 2>&1
-        $output = $output.Where({ "$_" -like 'wsfcsim: these were used*' }, 'Until') # the list of gaps comes last
+        $output = $typed + ($probes -replace '^', 'interrupt after 24h ') | & $program shell "$TestDrive/$Cluster.scn" 2>&1 | Skip-GapList
         $null, $errors, $count, $view, $state = "$($output -join "`n")`n" -split '(?m)^== \d\n'
         @{
             errors = $errors -or $LASTEXITCODE -eq 2 ? 'an error' : 'none'

@@ -18,6 +18,7 @@ BeforeDiscovery {
 }
 
 BeforeAll {
+    . $PSScriptRoot/gap_list.ps1
     $script:scenario = "$PSScriptRoot/../console/small.scn"
     $script:marker = 'end of the line'
 
@@ -57,7 +58,7 @@ BeforeAll {
             "'$script:marker'"
         }
         $program = Join-Path (Split-Path $env:WSFCSIM_LIBRARY) wsfcsim
-        $output = @("'$script:marker'") + $typed | & $program shell $script:scenario 2>&1
+        $output = @("'$script:marker'") + $typed | & $program shell $script:scenario 2>&1 | Skip-GapList
         $output = $output -notmatch '^(What if:|    \S.*\(\w+, \d+\)$)' -replace '^(\S+ :|The property) .*', 'ERROR'
         (Join-Line $output) -split "\n?$script:marker\n?" | Select-Object -Skip 1
     }
