@@ -49,6 +49,7 @@ struct assignment_target {
   struct property_kind kind;
   HCLUSTER handle;
   struct world *trial; /* a copy that gets the numbers instead of the cluster, or NULL */
+  bool *differs;       /* if not NULL, nothing is set, and this learns whether anything would be */
 };
 
 static uint32_t assign_to_object(const struct assignment_target *target, uint32_t index,
@@ -89,6 +90,10 @@ static uint32_t assign_to_kind(const struct assignment_target *target,
     if (row == NULL || !property_kind_number(world, kind, i, row, &present) ||
         present == assignment->number)
       continue;
+    if (target->differs != NULL) {
+      *target->differs = true;
+      break;
+    }
     status = assign_to_object(target, i, row, assignment->number);
     status = status == WIN32_RESOURCE_PROPERTIES_STORED ? (uint32_t)WIN32_SUCCESS : status;
     cluster = world_cluster(world);
@@ -113,10 +118,23 @@ static bool assign_all(const struct assignment_target *target,
   return is_accepted;
 }
 
+static bool changes_any(struct assignment_target target,
+                        const struct property_assignment *assignments, size_t count) {
+  bool differs = false;
+  target.differs = &differs;
+  for (size_t i = 0; i < count && !differs; i++)
+    (void)assign_to_kind(&target, &assignments[i]);
+  return differs;
+}
+
 /* One value can allow or exclude a later one, so validating each alone would not find every
  * refusal.  The whole line is therefore tried on a copy first. */
 static bool assign_all_or_none(struct assignment_target target,
                                const struct property_assignment *assignments, size_t count) {
+  if (!changes_any(target, assignments, count)) { /* as most lines of a capture; a copy is slow */
+    (void)assign_all(&target, assignments, count);
+    return true;
+  }
   target.trial = world_copy(target.scenario->world);
   if (target.trial == NULL)
     return scenario_bad(target.scenario, 1, "out of memory");
