@@ -47,8 +47,8 @@ commands_of() { awk '/^----$/ { is_output = 1 } /^$/ { is_output = 0 } !is_outpu
 # give exit code 1.  The advice repeats such a line, and is left out.
 # shellcheck disable=SC2317 # expect calls it
 serve_session() {
-  "$wsfcsim" serve "$1" -- echo served >served 2>&1
-  [ $? -le "$2" ] && sed '/^wsfcsim: the run fails, because this line of the set-up/,$d' served
+  "$wsfcsim" serve "$1" -- echo served >server.log 2>&1
+  [ $? -le "$2" ] && sed '/^wsfcsim: the run fails, because this line of the set-up/,$d' server.log
 }
 
 check_session() {
