@@ -4,6 +4,11 @@
 # Usage: wine.sh ROOT BUILD (of the release preset).  77: it cannot run here, the last line says why.
 set -eu
 root=$1 build=$2
+# Debian's Wine has no preloader.  Now and then Linux puts its heap at the fixed address of Windows' shared user
+# data, and the program exits with 1 before it starts.
+if [ -z "${addresses_are_fixed-}" ] && setarch -R true 2>/dev/null; then
+  exec env addresses_are_fixed=1 setarch -R sh "$0" "$@"
+fi
 . "$root/tools/build/prerequisites.sh"
 if ! need windows; then
   echo 'mingw-w64 and Wine cannot be installed here'
