@@ -44,7 +44,8 @@ bool gap_policy_allows(const struct gap_policy *policy, const char *kind, const 
          (strcmp(kind, "behaviour") == 0 && allows_name(policy, kind, family));
 }
 
-bool gap_policy_fails_for(const struct gap_policy *policy, const char *kind, const char *name) {
+static bool fails_unless_excused(const struct gap_policy *policy, const char *kind,
+                                 const char *name) {
   if (policy->rule == GAPS_ARE_LISTED)
     return false;
   if (strcmp(kind, GAP_DISPLAYED_ERROR) == 0 || strcmp(kind, GAP_FAILED_SET_UP) == 0)
@@ -56,7 +57,7 @@ bool gap_policy_fails_for(const struct gap_policy *policy, const char *kind, con
 
 bool gap_policy_fails_entry(const struct gap_policy *policy, const struct gap *entry) {
   return (policy->rule == GAPS_ARE_STRICT || entry->excused < entry->count) &&
-         gap_policy_fails_for(policy, entry->kind, entry->name);
+         fails_unless_excused(policy, entry->kind, entry->name);
 }
 
 static bool fails_part(const struct gap_policy *policy, const struct gap_record *part) {

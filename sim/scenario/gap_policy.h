@@ -32,9 +32,6 @@ void gap_policy_only_list(struct gap_policy *policy);
 /* Whether a pattern of the policy allows a gap of this kind and name. */
 bool gap_policy_allows(const struct gap_policy *policy, const char *kind, const char *name);
 
-/* Whether a use of this gap fails the run, unless it is excused. */
-bool gap_policy_fails_for(const struct gap_policy *policy, const char *kind, const char *name);
-
 /* Whether this entry of a record, or of its errors, fails the run. */
 bool gap_policy_fails_entry(const struct gap_policy *policy, const struct gap *entry);
 

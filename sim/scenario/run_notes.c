@@ -42,14 +42,19 @@ static void note_assertion(struct run_notes *notes, const struct scenario *scena
   text_add(&notes->last_of_assertion, note);
 }
 
+bool run_refusal_is_unjudged(const struct scenario *scenario,
+                             const struct scenario_command *command) {
+  return (scenario->refused || scenario->error_status != WIN32_SUCCESS) &&
+         scenario->options->elsewhere == NULL && !scenario_output_is_compared(command);
+}
+
 void run_notes_after_command(struct run_notes *notes, const struct scenario *scenario,
                              const struct scenario_command *command) {
   const char *output = text_get(&scenario->output);
   if (scenario->world != NULL)
     remember_fault_line(notes, command, world_faults_numbered(scenario->world));
   note_assertion(notes, scenario, command);
-  if ((scenario->refused || scenario->error_status != WIN32_SUCCESS) &&
-      scenario->options->elsewhere == NULL && !scenario_output_is_compared(command)) {
+  if (run_refusal_is_unjudged(scenario, command)) {
     begin_note(notes, command);
     text_format(notes->lines, "this line was refused: %.*s\n", (int)strcspn(output, "\n"), output);
   }

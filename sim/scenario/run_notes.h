@@ -27,4 +27,8 @@ void run_notes_of_left_out(struct run_notes *notes, size_t count);
  */
 void run_notes_end(struct run_notes *notes, const struct world *world);
 
+/* Whether the command that has just run was refused, in an included file that expects no output. */
+bool run_refusal_is_unjudged(const struct scenario *scenario,
+                             const struct scenario_command *command);
+
 #endif

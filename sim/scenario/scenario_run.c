@@ -148,8 +148,7 @@ static void place_gaps(const struct scenario *scenario, const char *path,
              command->line);
     gap_record_add(placed, scenario->gaps.gaps[i].kind, scenario->gaps.gaps[i].name, place, 0);
   }
-  if ((scenario->refused || scenario->error_status != WIN32_SUCCESS) &&
-      scenario->options->elsewhere == NULL && !scenario_output_is_compared(command)) {
+  if (run_refusal_is_unjudged(scenario, command)) {
     struct text refusal = {0};
     set_up_judge_line(scenario, command, &(struct set_up_report){.record = &refusal});
     gap_record_read(placed, text_get(&refusal));

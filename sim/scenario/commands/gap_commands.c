@@ -49,3 +49,8 @@ bool gap_command_run(const char *line, struct gap_record *record, struct text *o
     gap_record_read(record, GAP_LINE_CLEAR);
   return command != GAP_COMMAND_NONE;
 }
+
+void gap_command_follow(const char *line, const struct text *met, struct gap_record *record) {
+  gap_record_read(record,
+                  gap_command_of(line) == GAP_COMMAND_CLEAR ? GAP_LINE_CLEAR : text_get(met));
+}

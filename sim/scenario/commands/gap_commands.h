@@ -16,4 +16,7 @@ void gap_command_show(const struct gap_record *record, struct text *output,
 bool gap_command_run(const char *line, struct gap_record *record, struct text *output,
                      struct typed_answer *typed);
 
+/* Keeps a client's own record in step with a line that a server has answered with these gaps. */
+void gap_command_follow(const char *line, const struct text *met, struct gap_record *record);
+
 #endif

@@ -51,9 +51,7 @@ static bool ask(struct connected *run, struct scenario *scenario, enum remote_re
   text_add(&scenario->output, text_get(&answer.line.output));
   text_clear(&scenario->note);
   text_add(&scenario->note, text_get(&answer.line.typed.note));
-  gap_record_read(&scenario->gaps, gap_command_of(text) == GAP_COMMAND_CLEAR
-                                       ? GAP_LINE_CLEAR
-                                       : text_get(&answer.line.typed.gaps));
+  gap_command_follow(text, &answer.line.typed.gaps, &scenario->gaps);
   scenario->started_at = answer.time;
   scenario->refusal = answer.status;
   bool ok = answer.line.ok || scenario_bad(scenario, answer.line.column, "%s", answer.line.error);

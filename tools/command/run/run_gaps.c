@@ -77,8 +77,8 @@ bool run_gaps_judge(struct run_gaps *gaps, const char *path, const struct scenar
   gap_summary_write(&policy, &result->gaps, &summary);
   (void)fflush(stdout);
   terminal_write_safely(stderr, text_get(&summary));
-  (void)fflush(
-      stderr); /* Windows buffers it in a file, and would mix its lines with those of stdout */
+  /* Windows buffers stderr in a file, and would mix its lines with those of stdout. */
+  (void)fflush(stderr);
   bool fails = gap_policy_fails(&policy, &result->gaps);
   if (fails)
     text_add(&result->report, text_get(&summary));

@@ -67,9 +67,7 @@ struct session_answer shell_ask_server(struct shell *shell, enum remote_request 
   remote_request(kind, flags, text, &shell->remote);
   assertion_note_print(text, &answer->typed.note);
   shell->has_assertion = shell->has_assertion || scenario_line_asserts(text);
-  gap_record_read(&shell->served_gaps, gap_command_of(text) == GAP_COMMAND_CLEAR
-                                           ? GAP_LINE_CLEAR
-                                           : text_get(&answer->typed.gaps));
+  gap_command_follow(text, &answer->typed.gaps, &shell->served_gaps);
   return (struct session_answer){.ok = answer->ok,
                                  .output = text_get(&answer->output),
                                  .error = answer->ok ? NULL : answer->error,
