@@ -37,6 +37,18 @@ bool cell_word_is(enum word_kind kind, const char *text) {
   return cell_word_find(kind, text, &value);
 }
 
+bool cell_mentions(enum word_kind kind, const char *text, const char *separators) {
+  char word[PLANNER_VALUE_ROOM];
+  while (*text != '\0') {
+    size_t length = strcspn(text, separators);
+    (void)snprintf(word, sizeof word, "%.*s", (int)length, text);
+    if (cell_word_is(kind, word))
+      return true;
+    text += length + (text[length] != '\0');
+  }
+  return false;
+}
+
 bool cell_is_missing(const char *text) {
   if (text[0] >= '0' && text[0] <= '9')
     return false;

@@ -1,6 +1,7 @@
 /* Chooses among the clusters that the files list. */
 #include "sim/estate/cluster_list.h"
 #include "sim/estate/host_names.h"
+#include "sim/estate/name_set.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -13,12 +14,6 @@ struct choice {
 };
 
 enum membership { IN_CHOSEN, IN_OTHER, IN_NONE, MEMBERSHIPS };
-
-/* The hosts to which rows give one membership. */
-struct host_set {
-  struct string_list names;
-  struct name_index index;
-};
 
 static void list_clusters(const struct choice *choice, bool only_chosen) {
   struct string_list *list = &choice->reading->estate->clusters;
@@ -123,22 +118,6 @@ static void host_of(const struct estate_row *row, char name[PLANNER_VALUE_ROOM])
   estate_field(row, row->source->columns.rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST, name);
 }
 
-static void host_set_add(struct host_set *set, char name[PLANNER_VALUE_ROOM]) {
-  string_list_add(&set->names, name);
-  if (!host_name_has_domain(name))
-    return;
-  host_name_shorten(name);
-  string_list_add(&set->names, name);
-}
-
-static bool host_set_finish(struct host_set *set) {
-  for (const char *name = string_list_next(&set->names, NULL); name != NULL;
-       name = string_list_next(&set->names, name))
-    if (!name_index_add(&set->index, name, 0))
-      return false;
-  return !set->names.items.failed;
-}
-
 /* Returns IN_NONE if the row does not identify a cluster. */
 static enum membership membership_by_name(const struct choice *choice,
                                           const struct estate_row *row) {
@@ -154,7 +133,7 @@ static enum membership membership_by_name(const struct choice *choice,
 }
 
 /* A host with an empty cell is a standalone one, if the column has clusters in other rows. */
-static void sort_hosts(const struct choice *choice, struct host_set sets[MEMBERSHIPS]) {
+static void sort_hosts(const struct choice *choice, struct name_set sets[MEMBERSHIPS]) {
   bool hosts_name_clusters = false;
   for (size_t i = 0; i < choice->list.count; i++)
     hosts_name_clusters = hosts_name_clusters || choice->list.items[i].rows[ROWS_HOSTS] > 0;
@@ -167,12 +146,12 @@ static void sort_hosts(const struct choice *choice, struct host_set sets[MEMBERS
       bool standalone =
           rows == ROWS_HOSTS && hosts_name_clusters && estate_has(&row, FIELD_CLUSTER);
       if (host[0] != '\0' && (membership != IN_NONE || standalone))
-        host_set_add(&sets[membership], host);
+        name_set_add_host(&sets[membership], host);
     }
 }
 
 static enum membership membership_of(const struct choice *choice,
-                                     const struct host_set sets[MEMBERSHIPS],
+                                     const struct name_set sets[MEMBERSHIPS],
                                      const struct estate_row *row) {
   char name[PLANNER_VALUE_ROOM];
   bool is_host = row->source->columns.rows == ROWS_HOSTS;
@@ -184,7 +163,7 @@ static enum membership membership_of(const struct choice *choice,
   host_of(row, name);
   for (int attempt = 0; attempt < 2; attempt++, host_name_shorten(name))
     for (enum membership i = 0; i < MEMBERSHIPS; i++)
-      if (name_index_find(&sets[i].index, name) != NAME_INDEX_NONE)
+      if (name_set_has(&sets[i], name))
         return i;
   if (!estate_has(row, FIELD_CLUSTER) || choice->reading->estate->options->clusters.count == 0)
     return IN_CHOSEN;
@@ -206,7 +185,7 @@ static void count_standalone(const struct estate_row *row, struct estate_standal
     standalone->memory += memory;
 }
 
-static void skip_rows(const struct choice *choice, const struct host_set sets[MEMBERSHIPS],
+static void skip_rows(const struct choice *choice, const struct name_set sets[MEMBERSHIPS],
                       enum estate_rows rows, const char *note, const char *standalone_note) {
   struct estate *estate = choice->reading->estate;
   struct string_list names = {0}, standalone = {0};
@@ -230,20 +209,18 @@ static void skip_rows(const struct choice *choice, const struct host_set sets[ME
 }
 
 static bool skip_others(const struct choice *choice) {
-  struct host_set sets[MEMBERSHIPS] = {0};
+  struct name_set sets[MEMBERSHIPS] = {0};
   sort_hosts(choice, sets);
-  bool ok = host_set_finish(&sets[IN_CHOSEN]) && host_set_finish(&sets[IN_OTHER]) &&
-            host_set_finish(&sets[IN_NONE]);
+  bool ok = name_set_finish(&sets[IN_CHOSEN]) && name_set_finish(&sets[IN_OTHER]) &&
+            name_set_finish(&sets[IN_NONE]);
   if (ok) {
     skip_rows(choice, sets, ROWS_HOSTS, "skipped hosts outside the cluster", "hosts in no cluster");
     skip_rows(choice, sets, ROWS_MACHINES, "skipped VMs outside the cluster", "VMs in no cluster");
     skip_rows(choice, sets, ROWS_GROUPS, "skipped roles outside the cluster",
               "roles in no cluster");
   }
-  for (size_t i = 0; i < MEMBERSHIPS; i++) {
-    name_index_free(&sets[i].index);
-    string_list_free(&sets[i].names);
-  }
+  for (size_t i = 0; i < MEMBERSHIPS; i++)
+    name_set_free(&sets[i]);
   return ok || estate_fail(choice->reading->estate, "out of memory");
 }
 

@@ -2,10 +2,10 @@
 #include "model/hardware/item.h"
 #include "model/state/object_name.h"
 #include "sim/estate/cell_words.h"
+#include "sim/estate/given_meanings.h"
 #include "sim/estate/sizes.h"
 #include "sim/tables/header.h"
 #include <assert.h>
-#include <stdio.h>
 #include <string.h>
 
 static const struct {
@@ -20,6 +20,8 @@ static const struct {
 #undef COLUMN
 #undef TOOL
 };
+
+enum { COLUMN_NAME_COUNT = sizeof names / sizeof names[0] };
 
 static const struct {
   const char *name;
@@ -49,63 +51,43 @@ bool estate_columns_have(const struct estate_columns *columns, enum estate_field
   return field != FIELD_NONE && columns->field[field].column != COLUMN_NONE;
 }
 
-bool estate_columns_use(const struct estate_columns *columns, size_t column) {
-  for (size_t field = 0; field < FIELD_RULES; field++)
+enum estate_field estate_columns_field(const struct estate_columns *columns, size_t column) {
+  for (unsigned field = 0; field < FIELD_RULES; field++)
     if (columns->field[field].column == column)
-      return true;
-  return false;
+      return (enum estate_field)field;
+  return FIELD_NONE;
 }
 
-bool estate_meaning_read(const char *text, enum estate_field *field) {
-  static const char *const words[FIELD_COUNT + 1] = {[FIELD_NAME] = "name",
-                                                     [FIELD_HOST] = "host",
-                                                     [FIELD_CLUSTER] = "cluster",
-                                                     [FIELD_STATE] = "state",
-                                                     [FIELD_MEMORY] = "memory",
-                                                     [FIELD_DEMAND] = "demand",
-                                                     [FIELD_PROCESSORS] = "processors",
-                                                     [FIELD_DISK] = "disk",
-                                                     [FIELD_NONE] = "nothing"};
-  const char *equals = strrchr(text, '=');
-  for (*field = 0; equals != NULL && equals > text && *field <= FIELD_NONE; ++*field)
-    if (words[*field] != NULL && object_name_is(equals + 1, words[*field]))
-      return true;
-  return false;
+bool estate_field_is_host_state(enum estate_rows rows, enum estate_field field) {
+  return (field >= FIELD_HOST_STATE && field <= FIELD_OUT_OF_SERVICE) ||
+         (rows == ROWS_HOSTS && field == FIELD_STATE);
 }
 
-bool estate_meaning_applies(const char *text, const char *header) {
-  char name[PLANNER_VALUE_ROOM];
-  (void)snprintf(name, sizeof name, "%.*s", (int)(strrchr(text, '=') - text), text);
-  return strcmp(header_letters(name).letters, header_letters(header).letters) == 0;
+/* In a row that describes a host, the host is the name. */
+static enum estate_field field_of_meaning(enum estate_rows rows, enum estate_field meaning) {
+  if (rows == ROWS_HOSTS && meaning == FIELD_HOST)
+    return FIELD_NAME;
+  return rows == ROWS_HOSTS && meaning == FIELD_HOST_STATE ? FIELD_STATE : meaning;
 }
 
-bool estate_meaning_is_given(const struct given_names *meanings, const char *header) {
-  for (size_t i = 0; meanings != NULL && i < meanings->count; i++)
-    if (estate_meaning_applies(meanings->name[i], header))
-      return true;
-  return false;
+/* The header may end in a unit. */
+static struct estate_column given_column(const struct header *header, size_t column) {
+  return (struct estate_column){column, size_unit_of(header_last_unit(header)), UNIT_NONE, 0};
 }
 
-/* Assigns a column to the field that the user has named for it, if any.  Its header may end in a
- * unit. */
-static bool take_meaning(const struct given_names *meanings, const struct header *header,
+/* Assigns a column to the field that the user has named for it, if any. */
+static bool take_meaning(const struct planner_file *file, const struct header *header,
                          size_t column, struct estate_columns *all,
                          size_t rank[ROWS_COUNT][FIELD_COUNT]) {
-  for (size_t i = 0; meanings != NULL && i < meanings->count; i++) {
-    const char *text = meanings->name[i];
-    enum estate_field field = FIELD_NONE;
-    if (!estate_meaning_applies(text, header->letters) || !estate_meaning_read(text, &field))
-      continue;
-    uint64_t unit = header_last_unit(header);
-    for (size_t rows = 0; field != FIELD_NONE && rows < ROWS_COUNT; rows++) {
-      /* The host of a row that describes a host is its name. */
-      enum estate_field own = rows == ROWS_HOSTS && field == FIELD_HOST ? FIELD_NAME : field;
-      all[rows].field[own] = (struct estate_column){column, size_unit_of(unit), UNIT_NONE};
-      rank[rows][own] = 0;
-    }
-    return true;
+  enum estate_field meaning = FIELD_NONE;
+  if (!given_meaning_find(file, column, &meaning))
+    return false;
+  for (unsigned rows = 0; meaning != FIELD_NONE && rows < ROWS_COUNT; rows++) {
+    enum estate_field field = field_of_meaning((enum estate_rows)rows, meaning);
+    all[rows].field[field] = given_column(header, column);
+    rank[rows][field] = 0;
   }
-  return false;
+  return true;
 }
 
 /* A column called CPU may also have a load or a model. */
@@ -126,21 +108,61 @@ static bool is_other_than_counts(const struct planner_file *file, const struct h
   return false;
 }
 
-/* Assigns a column to the fields that it matches.  `rank` keeps the preferred name per field. */
+/* Returns false if the header is not the name with this index. */
+static bool match_name(const struct header *header, size_t index, size_t column,
+                       struct estate_column *found) {
+  bool size = names[index].field >= FIELD_MEMORY && names[index].field <= FIELD_RESERVE;
+  struct header_match match =
+      header_match(header, names[index].name, size ? HEADER_BYTES : HEADER_NO_UNIT);
+  *found = (struct estate_column){
+      .column = column,
+      .said = size_unit_of(match.unit),
+      .tool = names[index].unit,
+      .rank = 1 + index + (match.quality == HEADER_SYNONYM ? COLUMN_NAME_COUNT : 0)};
+  return match.quality != HEADER_DIFFERS;
+}
+
+/* Assigns a column to the fields that it matches.  `rank` keeps the preferred name per field.  Of
+ * two columns with one name, the one with the smaller unit is less rounded. */
 static void take_header(const struct header *header, size_t column, struct estate_columns *all,
                         size_t rank[ROWS_COUNT][FIELD_COUNT]) {
-  for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-    bool size = names[i].field >= FIELD_MEMORY && names[i].field <= FIELD_RESERVE;
-    struct header_match match =
-        header_match(header, names[i].name, size ? HEADER_BYTES : HEADER_NO_UNIT);
+  for (size_t i = 0; i < COLUMN_NAME_COUNT; i++) {
+    struct estate_column found, *taken = &all[names[i].rows].field[names[i].field];
     size_t *best = &rank[names[i].rows][names[i].field];
-    size_t own = i + (match.quality == HEADER_SYNONYM ? sizeof names / sizeof names[0] : 0);
-    if (match.quality == HEADER_DIFFERS || *best <= own)
+    if (!match_name(header, i, column, &found) || found.rank > *best ||
+        (found.rank == *best && found.said >= taken->said))
       continue;
-    *best = own;
-    all[names[i].rows].field[names[i].field] = (struct estate_column){
-        .column = column, .said = size_unit_of(match.unit), .tool = names[i].unit};
+    *best = found.rank;
+    *taken = found;
   }
+}
+
+/* The row of `names` that gave a column its field. */
+static size_t name_of_rank(size_t rank) {
+  return (rank - 1) % COLUMN_NAME_COUNT;
+}
+
+bool estate_columns_find_rival(const struct planner_file *file,
+                               const struct estate_columns *columns, size_t column,
+                               struct rival_column *rival) {
+  const struct header header = header_parse(file->format->column(file, column));
+  enum estate_field meaning = FIELD_NONE;
+  if (given_meaning_find(file, column, &meaning)) {
+    *rival = (struct rival_column){field_of_meaning(columns->rows, meaning),
+                                   given_column(&header, column)};
+    return estate_columns_have(columns, rival->field);
+  }
+  for (rival->field = 0; rival->field < FIELD_RULES; rival->field++) {
+    const struct estate_column *read = &columns->field[rival->field];
+    if (read->column == COLUMN_NONE || read->rank == 0)
+      continue;
+    size_t chosen = name_of_rank(read->rank);
+    for (size_t i = 0; i < COLUMN_NAME_COUNT; i++)
+      if (names[i].rows == names[chosen].rows && names[i].field == names[chosen].field &&
+          match_name(&header, i, column, &rival->column))
+        return !is_other_than_counts(file, &header, column);
+  }
+  return false;
 }
 
 /* A plain memory column beside one with the startup memory has what is assigned now. */
@@ -161,7 +183,7 @@ static void settle_proxmox_load(const struct planner_file *file, struct estate_c
     return;
   for (size_t column = 0; column < file->column_count; column++)
     if (strcmp(file->format->column(file, column), "cpu") == 0 &&
-        !estate_meaning_is_given(file->meanings, "cpu"))
+        !given_meaning_exists(file, column))
       for (size_t rows = ROWS_MACHINES; rows <= ROWS_HOSTS; rows++)
         all[rows].field[FIELD_LOAD_SHARE].column = column;
 }
@@ -173,14 +195,14 @@ static void match_columns(const struct planner_file *file, size_t ignored,
   for (size_t rows = 0; rows < ROWS_COUNT; rows++) {
     all[rows] = (struct estate_columns){.rows = (enum estate_rows)rows};
     for (size_t field = 0; field < FIELD_COUNT; field++) {
-      all[rows].field[field] = (struct estate_column){COLUMN_NONE, UNIT_NONE, UNIT_NONE};
+      all[rows].field[field] = (struct estate_column){COLUMN_NONE, UNIT_NONE, UNIT_NONE, 0};
       rank[rows][field] = SIZE_MAX;
     }
   }
   for (size_t column = 0; column < file->column_count; column++) {
     const struct header header = header_parse(file->format->column(file, column));
     if (column != ignored && header.letters[0] != '\0' &&
-        !take_meaning(file->meanings, &header, column, all, rank) &&
+        !take_meaning(file, &header, column, all, rank) &&
         !is_other_than_counts(file, &header, column))
       take_header(&header, column, all, rank);
     /* In Proxmox VE, "mem" is the present use.  Rank 0 is the user's own choice. */
@@ -188,7 +210,7 @@ static void match_columns(const struct planner_file *file, size_t ignored,
         all[ROWS_MACHINES].field[FIELD_MAXIMUM].column == column)
       for (size_t rows = ROWS_MACHINES; rows <= ROWS_HOSTS && rank[rows][FIELD_MEMORY] > 0;
            rows++) {
-        all[rows].field[FIELD_MEMORY] = (struct estate_column){column, UNIT_NONE, UNIT_BYTES};
+        all[rows].field[FIELD_MEMORY] = (struct estate_column){column, UNIT_NONE, UNIT_BYTES, 0};
         all[rows].field[FIELD_MAXIMUM].column = COLUMN_NONE;
         rank[rows][FIELD_MEMORY] = 0;
       }
@@ -242,6 +264,14 @@ void estate_header_borrow(struct estate_header *header) {
     machines->field[FIELD_MEMORY] = hosts->field[FIELD_MEMORY];
 }
 
+static bool has_host_state(const struct estate_columns *hosts) {
+  for (unsigned field = 0; field < FIELD_COUNT; field++)
+    if (estate_field_is_host_state(ROWS_HOSTS, (enum estate_field)field) &&
+        estate_columns_have(hosts, (enum estate_field)field))
+      return true;
+  return false;
+}
+
 bool estate_header_read(const struct planner_file *file, struct estate_header *header) {
   const struct estate_columns *machines = &header->as[ROWS_MACHINES],
                               *hosts = &header->as[ROWS_HOSTS], *groups = &header->as[ROWS_GROUPS];
@@ -259,12 +289,15 @@ bool estate_header_read(const struct planner_file *file, struct estate_header *h
   size_t name = machines->field[FIELD_NAME].column;
   header->machines_or_hosts = machine && host && name == hosts->field[FIELD_NAME].column &&
                               !estate_columns_have(machines, FIELD_HOST);
+  header->has_host_states = estate_columns_have(hosts, FIELD_NAME) && has_host_state(hosts);
+  header->has_sizes = machine || host;
+  header->rows = ROWS_COUNT;
   if (machine || host)
     header->rows = machine ? ROWS_MACHINES : ROWS_HOSTS;
   else if (estate_columns_have(groups, FIELD_NAME) && estate_columns_have(groups, FIELD_HOST))
     header->rows = ROWS_GROUPS;
   else
-    return false;
+    return header->has_host_states;
   /* "Name" alone can be anything; "Server name" is what Azure Migrate calls a VM. */
   if (header->machines_or_hosts && !estate_columns_have(machines, FIELD_STATE) &&
       strcmp(header_letters(file->format->column(file, name)).letters, "servername") != 0)

@@ -20,7 +20,10 @@ enum estate_field {
   FIELD_DISK,        /* the space that a VM uses, or that of one of its disks */
   FIELD_RESERVE,     /* the last size */
   FIELD_HOST_PROCESSORS,
-  FIELD_MAINTENANCE,
+  FIELD_HOST_STATE,  /* in the row of a VM */
+  FIELD_MAINTENANCE, /* these three say yes or no about a host */
+  FIELD_IN_SERVICE,
+  FIELD_OUT_OF_SERVICE,
   FIELD_SITE, /* the fault domains, the largest first */
   FIELD_RACK,
   FIELD_CHASSIS,
@@ -72,6 +75,7 @@ struct estate_columns {
     size_t column;       /* COLUMN_NONE: the file has none */
     enum size_unit said; /* the unit in the header ("MemoryGB"), or UNIT_NONE */
     enum size_unit tool; /* the unit of the exporting tool, or UNIT_NONE */
+    size_t rank;         /* of the matching name, from 1; 0 if no name of columns.def chose it */
   } field[FIELD_COUNT];
 };
 
@@ -80,9 +84,12 @@ struct estate_header {
   struct estate_columns as[ROWS_COUNT];
   enum estate_rows rows;  /* the likely one; ROWS_COUNT if the header does not tell */
   bool machines_or_hosts; /* only names and memory: the other files may decide */
+  bool has_sizes;         /* names and memory, so it lists VMs or hosts */
+  bool has_host_states;   /* names and states, which may be those of hosts */
 };
 
-/* Returns false if the file lists neither VMs, hosts nor groups. */
+/* Returns false if the file lists neither VMs, hosts nor groups.  Without a memory column, only the
+ * cells can show that it does: see table_kinds.c. */
 bool estate_header_read(const struct planner_file *file, struct estate_header *header);
 
 /* For a file that lists VMs under headers that are usual for hosts, such as "Hostname" and "Total
@@ -91,15 +98,22 @@ void estate_header_borrow(struct estate_header *header);
 
 bool estate_columns_have(const struct estate_columns *columns, enum estate_field field);
 
-/* Whether a field is read from this column. */
-bool estate_columns_use(const struct estate_columns *columns, size_t column);
+/* The field that is read from this column, or FIELD_NONE. */
+enum estate_field estate_columns_field(const struct estate_columns *columns, size_t column);
 
-/* Reads the meaning in "HEADER=MEANING".  Returns false if it is not known. */
-bool estate_meaning_read(const char *text, enum estate_field *field);
+/* Whether a field says if a host is up. */
+bool estate_field_is_host_state(enum estate_rows rows, enum estate_field field);
 
-/* Whether "HEADER=MEANING" is about a column with this header. */
-bool estate_meaning_applies(const char *text, const char *header);
-bool estate_meaning_is_given(const struct given_names *meanings, const char *header);
+/* A further column for a field, such as a second "RAM", or "Status" beside "State". */
+struct rival_column {
+  enum estate_field field;
+  struct estate_column column;
+};
+
+/* Returns false if the column, which is not read, has no name of a field that is. */
+bool estate_columns_find_rival(const struct planner_file *file,
+                               const struct estate_columns *columns, size_t column,
+                               struct rival_column *rival);
 
 /* The unit of this many bytes; UNIT_NONE for 0. */
 enum size_unit size_unit_of(uint64_t bytes);

@@ -12,10 +12,11 @@ static bool allocate(struct estate_reading *reading) {
   size_t rows = 0;
   reading->sources = calloc(estate->file_count + 1, sizeof *reading->sources);
   bool ok = reading->sources != NULL;
-  for (size_t i = 0; ok && i < estate->file_count; i++) {
+  for (size_t i = 0; reading->sources != NULL && i < estate->file_count; i++) {
     reading->sources[i].file = &estate->files[i];
+    reading->sources[i].use = TABLE_UNSEEN;
     reading->sources[i].skipped = calloc(estate->files[i].row_count + 1, sizeof(bool));
-    ok = reading->sources[i].skipped != NULL;
+    ok = ok && reading->sources[i].skipped != NULL;
     rows += estate->files[i].row_count;
   }
   estate->machines = calloc((rows < VMS_MAX ? rows : VMS_MAX) + 1, sizeof *estate->machines);
@@ -42,19 +43,23 @@ static void guess_unread_column(struct estate_reading *reading, enum estate_rows
 }
 
 static bool take_rows(struct estate_reading *reading) {
-  bool ok = allocate(reading) && estate_understand_files(reading) && estate_choose_cluster(reading);
+  if (!allocate(reading))
+    return false;
+  bool ok = estate_understand_files(reading) && estate_choose_cluster(reading);
   if (ok) {
-    estate_take_hosts(reading);
-    ok = estate_take_machines(reading);
-    estate_take_groups(reading);
+    estate_compare_rivals(reading);
+    ok = estate_take_hosts(reading) && estate_take_machines(reading) &&
+         estate_take_groups(reading) && estate_check_nodes(reading);
+  }
+  if (ok) {
     guess_unread_column(reading, ROWS_MACHINES, FIELD_RULES);
     guess_unread_column(reading, ROWS_GROUPS, FIELD_RULES);
     guess_unread_column(reading, ROWS_MACHINES, FIELD_RESTART_PRIORITY);
+    estate_doubt_unread_trouble(reading);
     estate_doubt_refuting_columns(reading);
     estate_convert(reading);
     estate_doubt_unused_columns(reading);
   }
-  estate_list_tables(reading->estate, reading->sources);
   return estate_report_faults(reading) && ok;
 }
 
@@ -67,18 +72,29 @@ static void note_unclustered(struct estate *estate) {
   string_list_free(&names);
 }
 
-/* A column called Priority may be a ranking of the planner's own, such as 1 to 5. */
+static bool is_priority(uint64_t number) {
+  return number == ESTATE_UNSAID || (number % PRIORITY_LOW == 0 && number <= PRIORITY_HIGH);
+}
+
+/* A column called Priority may be a ranking of the planner's own, such as 0 to 5.  Its 0 then does
+ * not mean No Auto Start. */
 static void drop_unknown_priorities(struct estate *estate) {
+  struct estate_machine *machines = estate->machines, *end = machines + estate->machine_count;
   struct string_list names = {0};
-  for (size_t i = 0; i < estate->machine_count; i++) {
-    uint64_t *priority = &estate->machines[i].priority;
-    if (*priority == ESTATE_UNSAID || (*priority % PRIORITY_LOW == 0 && *priority <= PRIORITY_HIGH))
+  for (const struct estate_machine *odd = machines; odd < end; odd++) {
+    if (is_priority(odd->priority))
       continue;
-    *priority = ESTATE_UNSAID;
-    string_list_add(&names, estate->machines[i].name);
+    for (struct estate_machine *machine = machines; machine < end; machine++)
+      if (machine->priority != ESTATE_UNSAID && machine->priority_file == odd->priority_file) {
+        machine->priority = ESTATE_UNSAID;
+        string_list_add(&names, machine->name);
+      }
   }
   estate->guesses[GUESSED_PRIORITY] = estate_note_names(
-      estate, "VMs whose priority is ignored because it is not 0, 1000, 2000 or 3000", &names);
+      estate,
+      "VMs whose priority is ignored because its column has other numbers than 0, 1000, 2000 and "
+      "3000",
+      &names);
   string_list_free(&names);
 }
 
@@ -100,17 +116,26 @@ static bool assume_pool(struct estate *estate) {
 
 static bool take_files(struct estate *estate) {
   struct estate_reading reading = {.estate = estate};
-  bool ok = take_rows(&reading) && estate_complete_hosts(estate) && estate_take_domains(&reading) &&
-            (!estate->options->sorted || estate_sort(estate)) && estate_fit(estate) &&
-            assume_pool(estate);
+  bool ok = take_rows(&reading);
+  if (ok)
+    drop_unknown_priorities(estate);
+  ok = ok && estate_complete_hosts(estate) && estate_take_domains(&reading) &&
+       (!estate->options->sorted || estate_sort(estate)) && estate_fit(estate) &&
+       assume_pool(estate);
   if (ok) {
     estate_take_load(&reading);
-    drop_unknown_priorities(estate);
     note_unclustered(estate);
   }
-  for (size_t i = 0; reading.sources != NULL && i < estate->file_count; i++)
+  if (reading.sources != NULL)
+    estate_list_tables(estate, reading.sources);
+  for (size_t i = 0; reading.sources != NULL && i < estate->file_count; i++) {
     free(reading.sources[i].skipped);
+    free(reading.sources[i].rivals);
+  }
   free(reading.sources);
+  free(reading.hosts);
+  free(reading.machines);
+  name_index_free(&reading.machine_names);
   return ok;
 }
 
@@ -123,7 +148,7 @@ bool estate_take(struct estate *estate, struct planner_file *files, size_t count
 
 bool estate_read(struct estate *estate, const char *const *paths, size_t count,
                  const struct estate_options *options) {
-  struct planner_files files = {.meanings = &options->columns};
+  struct planner_files files = {.meanings = &options->columns, .kinds = &options->tables};
   bool ok = true;
   *estate = (struct estate){.options = options};
   if (!options->place && !options->vms_only && inventory_is_among(paths, count))
@@ -134,10 +159,6 @@ bool estate_read(struct estate *estate, const char *const *paths, size_t count,
              : planner_files_open(&files, paths[i], &estate->notes, &estate->error);
   estate->files = files.items;
   estate->file_count = files.count;
-  if (files.has_unknown_sheet) {
-    estate->needs = "--column";
-    estate_list_tables(estate, NULL);
-  }
   return ok && take_files(estate);
 }
 

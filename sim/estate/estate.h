@@ -9,11 +9,12 @@
 #include "sim/text/string_list.h"
 
 enum machine_power { MACHINE_RUNNING, MACHINE_PAUSED, MACHINE_OFF };
-enum estate_host_state {
-  ESTATE_HOST_UP,
-  ESTATE_HOST_PAUSED,
-  ESTATE_HOST_DOWN,
-  ESTATE_HOST_UNREACHABLE /* estate_fit() decides whether it is paused or down */
+enum estate_host_state { /* from the best to the worst */
+                         ESTATE_HOST_UP,
+                         ESTATE_HOST_PAUSED,
+                         ESTATE_HOST_UNREACHABLE, /* estate_fit() decides whether it is paused or
+                                                     down */
+                         ESTATE_HOST_DOWN
 };
 
 enum { ESTATE_DOMAIN_TYPES = 3 }; /* site, rack and chassis */
@@ -58,10 +59,11 @@ struct estate_machine {
   enum machine_power power;
   bool power_said, clustered;
   bool minimum_said, maximum_said, buffer_said, start_delay_said;
-  bool stranded;     /* it is off because its role has failed while a host is down */
-  bool merged;       /* it has several rows */
+  bool has_failed;   /* the VM or its role has the state Failed */
+  bool stranded;     /* it is meant to run, but is off while a host is down */
   bool only_startup; /* it may have grown: `memory` is only what it started with */
   uint64_t priority, failback, threshold, period; /* of the role */
+  size_t priority_file;                           /* the table that states the priority */
   size_t file, row;                               /* where the VM was read */
 };
 
@@ -79,7 +81,8 @@ struct estate_options {
   const char *reserve;      /* a size or a percentage; NULL: what the files state, or the default */
   const char *storage;      /* "s2d" or "shared"; NULL: what the files state, or shared */
   struct given_names clusters; /* take only their rows, as one cluster; none takes all */
-  struct given_names columns;  /* "HEADER=MEANING" */
+  struct given_names columns;  /* "[TABLE:]HEADER=MEANING" */
+  struct given_names tables;   /* "NAME=MEANING" */
   bool place;                  /* ignore the hosts in the files, and place VMs by free memory */
   bool anyway;                 /* import VMs that do not fit as turned off */
   bool sorted;   /* order hosts and VMs by their sizes and settings, not by their rows */
@@ -137,9 +140,9 @@ struct estate {
   struct text scenario, assumptions;
   size_t guesses[GUESSED_COUNT]; /* how often each was made */
   struct text doubts;            /* `doubt` lines of a study; see estate_guess_about() */
-  struct text tables; /* a JSON object for each file or sheet, with the meaning of its columns */
-  struct text notes;  /* how the files were interpreted, one note per line */
-  struct text error;  /* the error message; a line for each bad row */
+  struct text tables;            /* a JSON object for each file or sheet; see table_list.c */
+  struct text notes;             /* how the files were interpreted, one note per line */
+  struct text error;             /* the error message; a line for each bad row */
 };
 
 /* Reads the files, in any order.  Returns false and sets estate->error on failure.  Free the

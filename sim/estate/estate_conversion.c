@@ -50,7 +50,8 @@ static bool find_sign(const struct estate_source *source, const struct sign *sig
 const char *estate_find_hypervisor(const struct estate_reading *reading, struct text *notes) {
   for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
     for (size_t file = 0; file < reading->estate->file_count; file++)
-      if (find_sign(&reading->sources[file], &signs[i], notes))
+      if (reading->sources[file].use == TABLE_READ &&
+          find_sign(&reading->sources[file], &signs[i], notes))
         return signs[i].hypervisor;
   return NULL;
 }

@@ -10,29 +10,36 @@ static const char *const types[ESTATE_DOMAIN_TYPES] = {"Site", "Rack", "Chassis"
 /* A name has room for the names of two domains around it. */
 enum { LISTED_UNITS_MAX = 30 };
 
-/* The rows that say where the hosts are: their own, or else one of a VM. */
-struct host_rows {
+/* The rows that say where the hosts are: their own, or else those of VMs. */
+struct domain_rows {
   struct estate_row of[NODES_MAX]; /* without a source if there is none */
 };
 
-static bool names_a_domain(const struct estate_row *row) {
-  char value[PLANNER_VALUE_ROOM] = "";
-  for (size_t type = 0; type < ESTATE_DOMAIN_TYPES && value[0] == '\0'; type++)
-    estate_field(row, (enum estate_field)(FIELD_SITE + type), value);
-  return value[0] != '\0';
-}
-
-static void find_rows(struct estate_reading *reading, enum estate_rows rows,
-                      struct host_rows *found) {
+/* Returns false if two rows put a host into different domains.  For VMs that is no fault: the site
+ * in their rows can be the one that they serve. */
+static bool find_rows(struct estate_reading *reading, enum estate_rows rows, size_t type,
+                      struct domain_rows *found) {
+  enum estate_field field = (enum estate_field)(FIELD_SITE + type);
+  bool agree = true;
   for (struct estate_row row = {.reading = reading}; estate_next_row(&row, rows);) {
-    char name[PLANNER_VALUE_ROOM];
-    if (!names_a_domain(&row))
+    char name[PLANNER_VALUE_ROOM], value[PLANNER_VALUE_ROOM], earlier[PLANNER_VALUE_ROOM];
+    estate_field(&row, field, value);
+    if (value[0] == '\0')
       continue;
     estate_field(&row, rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST, name);
     size_t host = estate_find_host(reading->estate, name);
-    if (host != NAME_INDEX_NONE && found->of[host].source == NULL)
-      found->of[host] = row;
+    if (host == NAME_INDEX_NONE)
+      continue;
+    struct estate_row *first = &found->of[host];
+    *first = first->source == NULL ? row : *first;
+    estate_field(first, field, earlier);
+    if (first->source->columns.rows != rows || object_name_equal(value, earlier))
+      continue;
+    agree = false;
+    if (rows == ROWS_HOSTS)
+      estate_disagree(reading, estate_cell_of(first, field), estate_cell_of(&row, field), name);
   }
+  return agree;
 }
 
 static void read_domain(const struct estate_row *row, size_t type, char value[PLANNER_VALUE_ROOM]) {
@@ -42,7 +49,7 @@ static void read_domain(const struct estate_row *row, size_t type, char value[PL
 }
 
 /* Many tools write one data centre for the whole cluster, which separates nothing. */
-static bool separates_hosts(const struct estate *estate, const struct host_rows *rows,
+static bool separates_hosts(const struct estate *estate, const struct domain_rows *rows,
                             size_t type) {
   char first[PLANNER_VALUE_ROOM], value[PLANNER_VALUE_ROOM];
   read_domain(&rows->of[0], type, first);
@@ -70,7 +77,7 @@ static void enter_domain(struct estate *estate, struct estate_host *host, size_t
   host->domain = at;
 }
 
-static void take_type(struct estate *estate, const struct host_rows *rows, size_t type) {
+static void take_type(struct estate *estate, const struct domain_rows *rows, size_t type) {
   struct string_list unnamed = {0};
   for (size_t i = 0; i < estate->host_count; i++) {
     char value[PLANNER_VALUE_ROOM];
@@ -119,17 +126,24 @@ static void give_names(struct estate *estate) {
 
 bool estate_take_domains(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
-  struct host_rows rows = {0};
   estate->domains = calloc(estate->host_count * ESTATE_DOMAIN_TYPES + 1, sizeof *estate->domains);
   if (estate->domains == NULL)
     return estate_fail(estate, "out of memory");
-  find_rows(reading, ROWS_HOSTS, &rows);
-  find_rows(reading, ROWS_MACHINES, &rows);
-  for (size_t type = 0; type < ESTATE_DOMAIN_TYPES; type++)
+  for (size_t type = 0; type < ESTATE_DOMAIN_TYPES; type++) {
+    struct domain_rows rows = {0};
+    (void)find_rows(reading, ROWS_HOSTS, type, &rows);
+    struct domain_rows with_machines = rows;
+    if (find_rows(reading, ROWS_MACHINES, type, &with_machines))
+      rows = with_machines;
+    else
+      text_format(&estate->notes,
+                  "the VMs' column %s is ignored, because it differs between the VMs of one host\n",
+                  types[type]);
     if (separates_hosts(estate, &rows, type))
       take_type(estate, &rows, type);
+  }
   give_names(estate);
-  return true;
+  return estate_report_faults(reading);
 }
 
 static void put_parent(const struct estate *estate, const char *name, size_t parent,

@@ -1,5 +1,6 @@
 /* Places VMs that have no host, and checks that all VMs can run on their hosts. */
 #include "sim/estate/estate_rows.h"
+#include "sim/scenario/language/meant_to_run.h"
 #include <stdlib.h>
 
 #define GIB 1073741824.0
@@ -183,8 +184,12 @@ static void note_states(struct estate *estate) {
 static void settle_stranded(struct estate *estate) {
   for (size_t i = 0; i < estate->machine_count; i++) {
     struct estate_machine *machine = &estate->machines[i];
+    const struct role_facts role = {.is_clustered = machine->clustered,
+                                    .has_failed = machine->has_failed,
+                                    .has_no_auto_start =
+                                        machine->priority == PRIORITY_NO_AUTO_START};
     machine->stranded =
-        machine->stranded && machine->clustered && machine->priority != PRIORITY_NO_AUTO_START;
+        machine->power == MACHINE_OFF && estate->has_down_host && vm_is_meant_to_run(role);
     if (machine->stranded && estate->options->vms_only) {
       machine->power = MACHINE_RUNNING;
       machine->stranded = false;

@@ -1,7 +1,9 @@
 /* Matches the roles exported by Get-ClusterGroup to VMs. */
 #include "sim/estate/estate_rows.h"
 #include "sim/estate/host_names.h"
+#include "sim/estate/machine_rows.h"
 #include "sim/tables/header.h"
+#include <stdlib.h>
 #include <string.h>
 
 /* The rows that get a note. */
@@ -9,18 +11,130 @@ struct group_remarks {
   struct string_list others, without_machine, elsewhere;
 };
 
-/* SCVMM calls the role of web1 "SCVMM web1 Resources". */
-static size_t find_machine(const struct estate *estate, char name[PLANNER_VALUE_ROOM]) {
+struct listed_role {
+  struct estate_row row; /* one that names its owner, if any does; no source if it has no row */
+  struct stated_facts facts;
+};
+
+void estate_name_machine_of_role(char name[PLANNER_VALUE_ROOM]) {
   static const char before[] = "SCVMM ", after[] = " Resources";
-  size_t machine = name_index_find(&estate->machine_names, name), length = strlen(name);
-  size_t rest = sizeof before + sizeof after - 2;
-  if (machine != NAME_INDEX_NONE || length <= rest ||
-      strncmp(name, before, sizeof before - 1) != 0 ||
+  size_t length = strlen(name), rest = sizeof before + sizeof after - 2;
+  if (length <= rest || strncmp(name, before, sizeof before - 1) != 0 ||
       strcmp(name + length - (sizeof after - 1), after) != 0)
-    return machine;
+    return;
   memmove(name, name + sizeof before - 1, length - rest);
   name[length - rest] = '\0';
-  return name_index_find(&estate->machine_names, name);
+}
+
+/* Of VMs with one name, such as a VM and its replica, the role has the one on its owner. */
+static const struct listed_machine *find_machine(const struct estate_row *row,
+                                                 char name[PLANNER_VALUE_ROOM]) {
+  const struct estate_reading *reading = row->reading;
+  const struct listed_machine *found = NULL;
+  char owner[PLANNER_VALUE_ROOM], host[PLANNER_VALUE_ROOM];
+  if (name_index_find(&reading->machine_names, name) == NAME_INDEX_NONE)
+    estate_name_machine_of_role(name);
+  estate_field(row, FIELD_HOST, owner);
+  size_t named = name_index_find(&reading->estate->machine_names, name);
+  for (size_t i = name_index_find(&reading->machine_names, name); i != NAME_INDEX_NONE;
+       i = reading->machines[i].namesake) {
+    const struct listed_machine *listed = &reading->machines[i];
+    if (listed->built == NAME_INDEX_NONE)
+      continue;
+    estate_field(&listed->host_row, FIELD_HOST, host);
+    bool is_on_owner = host_name_resembles(host, owner);
+    if (is_on_owner && listed->built == named)
+      return listed;
+    found = is_on_owner || (found == NULL && listed->built == named) ? listed : found;
+  }
+  return found;
+}
+
+static bool role_has_failed(const struct estate_row *row) {
+  char word[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_STATE, word);
+  return cell_word_is(WORD_FAILED, word);
+}
+
+/* Get-VM cannot list the VMs of a host that is down. */
+static void take_role_without_machine(const struct estate_row *row, const char *name,
+                                      bool is_machine, struct group_remarks *remarks) {
+  struct estate *estate = row->reading->estate;
+  uint64_t power = MACHINE_RUNNING;
+  string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
+  if (is_machine && !estate_lists_name(&estate->left_out, name)) {
+    (void)estate_word(row, FIELD_STATE, WORD_STATE, &power);
+    estate_leave_out(estate, name, power == MACHINE_OFF, role_has_failed(row));
+  } else if (is_machine && estate_failed_role_counts(estate, role_has_failed(row)) &&
+             !estate_lists_name(&estate->left_out_running, name)) {
+    string_list_add(&estate->left_out_running, name);
+  }
+}
+
+/* Only Online and Offline say whether the VM runs.  A paused VM has a role that is online. */
+static void compare_with_machine(const struct estate_row *row,
+                                 const struct listed_machine *listed) {
+  const struct stated_fact *clustered = facts_find(&listed->facts, FIELD_CLUSTERED);
+  const struct stated_fact *state = facts_find(&listed->facts, FIELD_STATE);
+  char word[PLANNER_VALUE_ROOM];
+  uint64_t power = ESTATE_UNSAID;
+  estate_field(row, FIELD_STATE, word);
+  if (clustered != NULL && clustered->value == 0)
+    estate_disagree(row->reading, clustered->cell, estate_cell_of(row, FIELD_NAME), listed->name);
+  if (state != NULL && !count_read(word, &power) && !cell_word_is(WORD_PARTIAL, word) &&
+      cell_word_find(WORD_STATE, word, &power) && power != ESTATE_UNSAID &&
+      (power == MACHINE_OFF) != (state->value == MACHINE_OFF))
+    estate_disagree(row->reading, state->cell, estate_cell_of(row, FIELD_STATE), listed->name);
+}
+
+static struct stated_facts read_role(const struct estate_row *row, bool needs_state) {
+  struct stated_facts facts = {0};
+  uint64_t power = ESTATE_UNSAID, priority = ESTATE_UNSAID, failback = ESTATE_UNSAID;
+  uint64_t threshold = ESTATE_UNSAID, period = ESTATE_UNSAID;
+  char owner[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_HOST, owner);
+  host_name_shorten(owner);
+  facts_add(&facts, row, FIELD_HOST, owner[0] == '\0' ? ESTATE_UNSAID : object_name_hash(owner));
+  if (needs_state && estate_word(row, FIELD_STATE, WORD_STATE, &power))
+    facts_add(&facts, row, FIELD_STATE, power);
+  (void)estate_word(row, FIELD_PRIORITY, WORD_PRIORITY, &priority);
+  (void)estate_word(row, FIELD_FAILBACK, WORD_FAILBACK, &failback);
+  (void)estate_count(row, FIELD_THRESHOLD, UINT32_MAX, &threshold);
+  (void)estate_count(row, FIELD_PERIOD, UINT32_MAX, &period);
+  facts_add(&facts, row, FIELD_PRIORITY, priority);
+  facts_add(&facts, row, FIELD_FAILBACK, failback);
+  facts_add(&facts, row, FIELD_THRESHOLD, threshold);
+  facts_add(&facts, row, FIELD_PERIOD, period);
+  return facts;
+}
+
+static void take_group(const struct estate_row *row, struct listed_role *roles,
+                       struct group_remarks *remarks) {
+  struct estate *estate = row->reading->estate;
+  char name[PLANNER_VALUE_ROOM], type[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_NAME, name);
+  estate_field(row, FIELD_TYPE, type);
+  bool is_machine =
+      strcmp(header_letters(type).letters, "virtualmachine") == 0 || strcmp(type, "111") == 0;
+  const struct listed_machine *listed =
+      type[0] == '\0' || is_machine ? find_machine(row, name) : NULL;
+  if (listed == NULL) {
+    is_machine =
+        is_machine || (type[0] == '\0' && estate_failed_role_counts(estate, role_has_failed(row)));
+    take_role_without_machine(row, name, is_machine, remarks);
+    return;
+  }
+  struct estate_machine *machine = &estate->machines[listed->built];
+  struct listed_role *role = &roles[listed->built];
+  const struct stated_facts facts = read_role(row, !machine->power_said);
+  struct contradiction found;
+  compare_with_machine(row, listed);
+  if (facts_contradict(&role->facts, &facts, &found))
+    estate_disagree(row->reading, found.cell, found.other, name);
+  if (facts_find(&role->facts, FIELD_HOST) == NULL)
+    role->row = *row;
+  facts_join(&role->facts, &facts, ROUNDING_UP);
+  machine->has_failed = machine->has_failed || role_has_failed(row);
 }
 
 static void take_owner(const struct estate_row *row, struct estate_machine *machine,
@@ -36,52 +150,56 @@ static void take_owner(const struct estate_row *row, struct estate_machine *mach
     string_list_add(&remarks->elsewhere, machine->name);
 }
 
-static void take_group(const struct estate_row *row, struct group_remarks *remarks) {
-  struct estate *estate = row->reading->estate;
-  char name[PLANNER_VALUE_ROOM], type[PLANNER_VALUE_ROOM];
-  estate_field(row, FIELD_NAME, name);
-  estate_field(row, FIELD_TYPE, type);
-  bool is_machine =
-      strcmp(header_letters(type).letters, "virtualmachine") == 0 || strcmp(type, "111") == 0;
-  size_t found = type[0] == '\0' || is_machine ? find_machine(estate, name) : NAME_INDEX_NONE;
-  if (found == NAME_INDEX_NONE) {
-    /* Get-VM cannot list the VMs of a host that is down. */
-    is_machine = is_machine || (type[0] == '\0' && estate_is_stranded(row));
-    string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
-    struct estate_machine unknown = {.power = MACHINE_RUNNING};
-    if (is_machine && !estate_lists_name(&estate->left_out, name)) {
-      estate_power(row, &unknown);
-      estate_leave_out(estate, name, unknown.power == MACHINE_OFF && !unknown.stranded);
-    } else if (is_machine && estate_is_stranded(row) &&
-               !estate_lists_name(&estate->left_out_running, name)) {
-      string_list_add(&estate->left_out_running, name);
-    }
-    return;
+static void apply_role(const struct listed_role *role, struct estate_machine *machine,
+                       struct group_remarks *remarks) {
+  const struct stated_facts *facts = &role->facts;
+  const struct stated_fact *priority = facts_find(facts, FIELD_PRIORITY);
+  take_owner(&role->row, machine, remarks);
+  machine->power = (enum machine_power)facts_value(facts, FIELD_STATE, machine->power);
+  machine->power_said = machine->power_said || facts_find(facts, FIELD_STATE) != NULL;
+  if (priority != NULL) {
+    machine->priority = priority->value;
+    machine->priority_file = (size_t)(priority->cell.source - role->row.reading->sources);
   }
-  struct estate_machine *machine = &estate->machines[found];
-  machine->clustered = true;
-  take_owner(row, machine, remarks);
-  if (!machine->power_said)
-    estate_power(row, machine);
-  machine->stranded =
-      machine->stranded || (machine->power == MACHINE_OFF && estate_is_stranded(row));
-  (void)estate_word(row, FIELD_PRIORITY, WORD_PRIORITY, &machine->priority);
-  (void)estate_word(row, FIELD_FAILBACK, WORD_FAILBACK, &machine->failback);
-  (void)estate_count(row, FIELD_THRESHOLD, UINT32_MAX, &machine->threshold);
-  (void)estate_count(row, FIELD_PERIOD, UINT32_MAX, &machine->period);
+  machine->failback = facts_value(facts, FIELD_FAILBACK, ESTATE_UNSAID);
+  machine->threshold = facts_value(facts, FIELD_THRESHOLD, ESTATE_UNSAID);
+  machine->period = facts_value(facts, FIELD_PERIOD, ESTATE_UNSAID);
 }
 
-void estate_take_groups(struct estate_reading *reading) {
+/* A role can have another name than its VM, so the lack of one is only a sign. */
+static void apply_roles(struct estate_reading *reading, const struct listed_role *roles,
+                        struct group_remarks *remarks) {
+  struct string_list without_role = {0};
+  for (const struct listed_machine *listed = reading->machines;
+       listed < reading->machines + reading->machine_count; listed++) {
+    if (listed->built == NAME_INDEX_NONE)
+      continue;
+    struct estate_machine *machine = &reading->estate->machines[listed->built];
+    if (roles[listed->built].row.source != NULL) {
+      apply_role(&roles[listed->built], machine, remarks);
+    } else if (facts_find(&listed->facts, FIELD_CLUSTERED) == NULL) {
+      machine->clustered = false;
+      string_list_add(&without_role, machine->name);
+    }
+  }
+  estate_guess_about_names(reading->estate, GUESSED_NO_ROLE, &without_role);
+  string_list_free(&without_role);
+}
+
+bool estate_take_groups(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
   struct group_remarks remarks = {0};
   struct estate_row row = {.reading = reading};
   if (!estate_next_row(&row, ROWS_GROUPS))
-    return;
-  for (size_t i = 0; i < estate->machine_count; i++) /* unless the list has a role for it */
-    estate->machines[i].clustered = false;
+    return true;
+  struct listed_role *roles = calloc(estate->machine_count + 1, sizeof *roles);
+  if (roles == NULL)
+    return estate_fail(estate, "out of memory");
   do
-    take_group(&row, &remarks);
+    take_group(&row, roles, &remarks);
   while (estate_next_row(&row, ROWS_GROUPS));
+  apply_roles(reading, roles, &remarks);
+  free(roles);
   estate_note_names(estate, "skipped groups without a VM", &remarks.others);
   estate_note_names(estate, "skipped roles whose VM has no known memory size",
                     &remarks.without_machine);
@@ -91,4 +209,5 @@ void estate_take_groups(struct estate_reading *reading) {
   string_list_free(&remarks.others);
   string_list_free(&remarks.without_machine);
   string_list_free(&remarks.elsewhere);
+  return true;
 }

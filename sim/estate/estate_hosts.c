@@ -3,16 +3,12 @@
 #include "model/state/fixed_point.h"
 #include "sim/estate/estate_rows.h"
 #include "sim/estate/host_names.h"
+#include "sim/estate/host_rows.h"
 #include "sim/scenario/language/option_table.h"
 #include <stdio.h>
 #include <string.h>
 
 #define DEFAULT_RESERVE (UINT64_C(4) << 30)
-
-static const struct estate_host unknown_host = {.reserve = ESTATE_UNSAID,
-                                                .processors = ESTATE_UNSAID,
-                                                .slots = ESTATE_UNSAID,
-                                                .domain = NAME_INDEX_NONE};
 
 bool estate_places(const struct estate_options *options) {
   return options->place || options->vms_only;
@@ -49,132 +45,54 @@ static bool add_host(const struct estate_row *row, enum estate_field field,
   if (estate->host_count == NODES_MAX)
     return estate_wrong(row, FIELD_NONE, "a cluster has at most %d nodes", NODES_MAX);
   estate->hosts[estate->host_count] = *host;
+  estate->hosts[estate->host_count].name[0] = '\0'; /* host_names_assign() gives it */
   memcpy(estate->hosts[estate->host_count++].listed, name, strlen(name) + 1);
   return true;
 }
 
-/* VMware's tools count cores, and say whether each has two threads. */
-void estate_take_processors(const struct estate_row *row, struct estate_host *host) {
-  uint64_t most = item_definition(HW_HOST_PROCESSORS)->maximum, logical = 0, cores = 0;
-  bool threading = false;
-  char model[PLANNER_VALUE_ROOM];
-  host->cores = estate_optional_count(row, FIELD_CORES);
-  if (host->cores == 0)
-    host->cores = estate_optional_count(row, FIELD_SOCKETS) *
-                  estate_optional_count(row, FIELD_CORES_PER_SOCKET);
-  (void)estate_count(row, FIELD_PROCESSORS, most, &logical);
-  if (logical == 0 && estate_boolean(row, FIELD_THREADING, &threading) &&
-      estate_count(row, FIELD_CORES, threading ? most / 2 : most, &cores))
-    logical = threading ? 2 * host->cores : host->cores;
-  if (logical > 0 && logical <= most)
-    host->processors = logical;
-  host->megahertz = estate_optional_count(row, FIELD_CORE_MHZ);
-  if (host->megahertz == 0 && host->cores > 0)
-    host->megahertz = estate_optional_number(row, FIELD_TOTAL_MHZ) / host->cores;
-  estate_field(row, FIELD_MODEL, model);
-  host->model = processor_model_read(model);
-  memcpy(host->model_name, model, sizeof model);
+/* New hosts are like the largest one, so the order of the rows must not break a tie. */
+static bool is_larger(const struct estate_host *host, const struct estate_host *other) {
+  const uint64_t own[] = {host->memory,    host->processors + 1, host->cores,
+                          host->megahertz, host->reserve + 1,    host->slots + 1};
+  const uint64_t others[] = {other->memory,    other->processors + 1, other->cores,
+                             other->megahertz, other->reserve + 1,    other->slots + 1};
+  for (size_t i = 0; i < sizeof own / sizeof own[0]; i++)
+    if (own[i] != others[i])
+      return own[i] > others[i];
+  return false;
 }
 
-/* Columns called Status hold all kinds of things, so a word that is not known is no error. */
-static void take_state(const struct estate_row *row, struct estate_host *host) {
-  static const enum estate_host_state by_power[] = {[MACHINE_RUNNING] = ESTATE_HOST_UP,
-                                                    [MACHINE_PAUSED] = ESTATE_HOST_PAUSED,
-                                                    [MACHINE_OFF] = ESTATE_HOST_DOWN};
-  struct text *notes = &row->reading->estate->notes;
-  char word[PLANNER_VALUE_ROOM];
-  uint64_t value = 0;
-  estate_field(row, FIELD_STATE, word);
-  if (cell_word_find(WORD_HOST_STATE, word, &value)) {
-    host->state = (enum estate_host_state)value;
-  } else if (cell_word_find(WORD_STATE, word, &value) && value != ESTATE_UNSAID) {
-    host->state = by_power[value];
-  } else if (word[0] != '\0') {
-    planner_file_place(row->source->file, row->index, notes);
-    text_format(notes,
-                ": the state '%s' is not known; the host is taken to be up (expected Up, Down or "
-                "Maintenance)\n",
-                word);
-    row->reading->estate->guesses[GUESSED_HOST_STATE] += !row->reading->estate->options->vms_only;
+static void take_listed_host(struct estate *estate, const struct listed_host *listed) {
+  const struct estate_row *row = &listed->row;
+  struct estate_host host = listed->host;
+  bool is_listed = row->source->columns.rows == ROWS_HOSTS;
+  if (host.memory == 0) {
+    host.memory = estate->options->host_memory;
+    estate->host_memory_used = true;
   }
-  estate_field(row, FIELD_MAINTENANCE, word);
-  if (host->state == ESTATE_HOST_UP && cell_word_find(WORD_BOOLEAN, word, &value) && value == 1)
-    host->state = ESTATE_HOST_PAUSED;
-  if (host->state == ESTATE_HOST_DOWN || host->state == ESTATE_HOST_UNREACHABLE)
-    row->reading->estate->has_down_host = true;
-}
-
-/* Reads the host that the row of a VM describes.  Returns false if it describes none. */
-static bool read_host_of_machine(const struct estate_row *row, struct estate_host *host) {
-  char value[PLANNER_VALUE_ROOM];
-  uint64_t count = 0;
-  estate_field(row, FIELD_HOST_PROCESSORS, value);
-  if (count_read(value, &count) && count > 0 &&
-      count <= item_definition(HW_HOST_PROCESSORS)->maximum)
-    host->processors = count;
-  estate_field(row, FIELD_HOST_MEMORY, value);
-  return size_read(value, &row->source->sizes[FIELD_HOST_MEMORY], &host->memory) == NULL &&
-         host->memory > 0;
-}
-
-/* One table can describe each host again in the rows of its VMs.  Returns false if these rows
- * disagree: in vCenter's lists, "Host Mem" is what the VM uses of its host. */
-static bool take_hosts_of_machines(struct estate_reading *reading) {
-  struct estate *estate = reading->estate;
-  for (struct estate_row row = {.reading = reading}; estate_next_row(&row, ROWS_MACHINES);) {
-    struct estate_host host = unknown_host;
-    char name[PLANNER_VALUE_ROOM], machine[PLANNER_VALUE_ROOM];
-    estate_field(&row, FIELD_HOST, name);
-    if (name[0] == '\0' || !read_host_of_machine(&row, &host))
-      continue;
-    size_t index = estate_find_host(estate, name);
-    if (index == NAME_INDEX_NONE && estate->host_count < NODES_MAX)
-      (void)add_host(&row, FIELD_HOST, &host);
-    else if (index != NAME_INDEX_NONE && estate->hosts[index].memory != host.memory)
-      return false;
-    estate_field(&row, FIELD_NAME, machine);
-    row.source->skipped[row.index] = cell_is_missing(machine) && strlen(machine) < 2; /* no VM */
+  if (host.memory == 0 && !listed->has_wrong_memory) {
+    estate->needs = "--host-memory";
+    (void)estate_wrong(row, is_listed && estate_has(row, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_NONE,
+                       "expected the host's memory, or use --host-memory");
   }
+  if (host.memory > 0 && host.reserve != ESTATE_UNSAID && host.reserve >= host.memory)
+    (void)estate_wrong(row, FIELD_RESERVE, "expected less than the host's memory");
+  if (host.state >= ESTATE_HOST_UNREACHABLE)
+    estate->has_down_host = true;
+  if (host.memory > 0 && is_larger(&host, &estate->largest_host) &&
+      (is_listed || listed->host.memory > 0))
+    estate->largest_host = host;
+  if (!estate->options->vms_only)
+    (void)add_host(row, is_listed ? FIELD_NAME : FIELD_HOST, &host);
+}
+
+bool estate_take_hosts(struct estate_reading *reading) {
+  reading->estate->largest_host = ESTATE_HOST_UNKNOWN;
+  if (!host_rows_read(reading))
+    return estate_fail(reading->estate, "out of memory");
+  for (size_t i = 0; i < reading->host_count; i++)
+    take_listed_host(reading->estate, &reading->hosts[i]);
   return true;
-}
-
-void estate_take_hosts(struct estate_reading *reading) {
-  struct estate *estate = reading->estate;
-  estate->largest_host = unknown_host;
-  for (struct estate_row row = {.reading = reading}; estate_next_row(&row, ROWS_HOSTS);) {
-    struct estate_host host = unknown_host;
-    bool sized = estate_size(&row, FIELD_MEMORY, &host.memory);
-    if (host.memory == 0) {
-      host.memory = estate->options->host_memory;
-      estate->host_memory_used = true;
-    }
-    if (sized && host.memory == 0) {
-      estate->needs = "--host-memory";
-      (void)estate_wrong(&row, FIELD_MEMORY, "expected the host's memory, or use --host-memory");
-    }
-    (void)estate_size(&row, FIELD_RESERVE, &host.reserve);
-    if (host.memory > 0 && host.reserve != ESTATE_UNSAID && host.reserve >= host.memory)
-      (void)estate_wrong(&row, FIELD_RESERVE, "expected less than the host's memory");
-    estate_take_processors(&row, &host);
-    take_state(&row, &host);
-    (void)estate_count(&row, FIELD_SLOTS, VMS_PER_NODE_MAX, &host.slots);
-    if (host.memory > estate->largest_host.memory)
-      estate->largest_host = host;
-    if (!estate->options->vms_only)
-      (void)add_host(&row, FIELD_NAME, &host);
-  }
-  if (estate->largest_host.memory > 0) /* a list of hosts wins */
-    return;
-  if (!take_hosts_of_machines(reading)) {
-    text_add(&estate->notes, "the column with the memory of each VM's host is ignored, because it "
-                             "differs between the VMs of one host\n");
-    estate->host_count = 0;
-  }
-  for (size_t i = 0; i < estate->host_count; i++)
-    if (estate->hosts[i].memory > estate->largest_host.memory)
-      estate->largest_host = estate->hosts[i];
-  if (estate->options->vms_only)
-    estate->host_count = 0;
 }
 
 /* Counts the hosts whose name passes the test, and stores the first.  One host cannot go by two
@@ -251,7 +169,7 @@ size_t estate_host_of(const struct estate_row *row) {
     return NAME_INDEX_NONE;
   }
   if (count == 0) {
-    struct estate_host host = unknown_host;
+    struct estate_host host = ESTATE_HOST_UNKNOWN;
     host.memory = estate->options->host_memory;
     estate->host_memory_used = true;
     estate->needs = host.memory == 0 && estate->host_count == 0 ? "--host-memory" : estate->needs;
@@ -275,7 +193,7 @@ size_t estate_host_of(const struct estate_row *row) {
 
 /* Each of them could hold all VMs. */
 static void make_placeholders(struct estate *estate) {
-  struct estate_host host = unknown_host;
+  struct estate_host host = ESTATE_HOST_UNKNOWN;
   host.memory = UINT64_C(1) << 30;
   host.reserve = 0;
   host.processors = item_definition(HW_HOST_PROCESSORS)->maximum;

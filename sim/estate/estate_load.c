@@ -3,6 +3,7 @@
 #include "model/hardware/item.h"
 #include "sim/estate/estate_rows.h"
 #include "sim/estate/host_names.h"
+#include "sim/estate/host_rows.h"
 #include "sim/tables/header.h"
 
 /* VMware measures a load against the base frequency, so turbo frequencies give more than 100 %. */
@@ -31,16 +32,13 @@ static bool read_load(const struct estate_row *row, double *percent) {
 }
 
 /* Today's hosts count as they are simulated, so percentages compare even without their cores. */
-static struct estate_host host_in_row(const struct estate_row *row) {
-  const struct estate *estate = row->reading->estate;
-  struct estate_host host = {0};
-  char name[PLANNER_VALUE_ROOM];
-  estate_field(row, FIELD_NAME, name);
-  size_t index = estate->options->vms_only ? NAME_INDEX_NONE : estate_find_host(estate, name);
-  if (index == NAME_INDEX_NONE)
-    estate_take_processors(row, &host);
-  else
-    host = estate->hosts[index];
+static struct estate_host host_as_simulated(const struct estate *estate,
+                                            const struct listed_host *listed) {
+  size_t index =
+      estate->options->vms_only ? NAME_INDEX_NONE : estate_find_host(estate, listed->host.listed);
+  struct estate_host host = index == NAME_INDEX_NONE ? listed->host : estate->hosts[index];
+  if (index == NAME_INDEX_NONE && host.processors == ESTATE_UNSAID)
+    host.processors = 0;
   if (host.processors == ESTATE_UNSAID)
     host.processors = item_definition(HW_HOST_PROCESSORS)->initial;
   return host;
@@ -49,16 +47,17 @@ static struct estate_host host_in_row(const struct estate_row *row) {
 /* Hyper-V's CPUUsage is a share of the host; other tools give a share of the VM's processors. */
 static uint64_t processors_for_usage(const struct estate_row *vm) {
   const struct planner_file *file = vm->source->file;
-  char host[PLANNER_VALUE_ROOM], name[PLANNER_VALUE_ROOM];
+  char host[PLANNER_VALUE_ROOM];
   if (vm->reading->estate->hypervisor != NULL || !estate_has(vm, FIELD_LOAD) ||
       !header_contains(file->format->column(file, vm->source->columns.field[FIELD_LOAD].column),
                        "^cpuusage"))
     return 0;
   estate_field(vm, FIELD_HOST, host);
-  for (struct estate_row row = {.reading = vm->reading}; estate_next_row(&row, ROWS_HOSTS);) {
-    estate_field(&row, FIELD_NAME, name);
-    if (host_name_matches(name, host))
-      return host_in_row(&row).processors;
+  for (size_t i = 0; i < vm->reading->host_count; i++) {
+    const struct listed_host *listed = &vm->reading->hosts[i];
+    if (listed->row.source->columns.rows == ROWS_HOSTS &&
+        host_name_matches(listed->host.listed, host))
+      return host_as_simulated(vm->reading->estate, listed).processors;
   }
   return 0;
 }
@@ -79,8 +78,11 @@ void estate_add_vm_load(struct estate_load *load, double percent, uint64_t proce
 void estate_take_load(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
   double percent = 0;
-  for (struct estate_row row = {.reading = reading}; estate_next_row(&row, ROWS_HOSTS);) {
-    const struct estate_host host = host_in_row(&row);
+  for (size_t i = 0; i < reading->host_count; i++) {
+    const struct estate_row row = reading->hosts[i].row;
+    if (row.source->columns.rows != ROWS_HOSTS)
+      continue;
+    const struct estate_host host = host_as_simulated(estate, &reading->hosts[i]);
     uint64_t used = estate_optional_number(&row, FIELD_USED_MHZ);
     uint64_t total = estate_optional_number(&row, FIELD_TOTAL_MHZ);
     total = total > 0 ? total : host.cores * host.megahertz;

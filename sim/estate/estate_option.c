@@ -1,5 +1,5 @@
 #include "sim/estate/estate_option.h"
-#include "sim/estate/columns.h"
+#include "sim/estate/given_meanings.h"
 
 static bool read_reserve(const struct command_option *option, const char *text, void *field) {
   uint64_t value = 0;
@@ -19,7 +19,12 @@ static bool read_another(const struct command_option *option, const char *text, 
 
 static bool read_column(const struct command_option *option, const char *text, void *field) {
   enum estate_field meaning = FIELD_NONE;
-  return estate_meaning_read(text, &meaning) && read_another(option, text, field);
+  return given_meaning_read(text, &meaning) && read_another(option, text, field);
+}
+
+static bool read_table(const struct command_option *option, const char *text, void *field) {
+  enum estate_rows kind = ROWS_COUNT;
+  return given_kind_read(text, &kind) && read_another(option, text, field);
 }
 
 static bool read_storage(const struct command_option *option, const char *text, void *field) {
@@ -45,10 +50,17 @@ const struct command_option estate_option_table[] = {
              "merge clusters. Where a name repeats, [VCENTER/]DATACENTER/NAME selects one."},
     {"--column", "HEADER=MEANING", read_column,
      OPTION_FIELD(struct estate_options, columns, struct given_names),
-     .expected = "a header and one of name, host, cluster, state, memory, demand, processors, disk "
-                 "and nothing, as in 'Runs on=host'",
-     .help = "Says what a column means: name, host, cluster, state, memory, demand, processors, "
-             "disk or nothing. Repeat it for further columns."},
+     .expected = "a header and one of name, host, cluster, state, hoststate, clustered, memory, "
+                 "demand, processors, disk and nothing, as in 'Runs on=host'",
+     .help = "Says what a column means: name, host, cluster, state, hoststate, clustered, memory, "
+             "demand, processors, disk or nothing. TABLE:HEADER names the column of one table, and "
+             "TABLE:#3 its third column. Repeat it for further columns."},
+    {"--table", "NAME=MEANING", read_table,
+     OPTION_FIELD(struct estate_options, tables, struct given_names),
+     .expected = "a file or sheet and one of vms, hosts, roles and nothing, as in "
+                 "'book.xlsx[Old]=nothing'",
+     .help = "Says what a file or sheet lists: vms, hosts, roles or nothing. A sheet is "
+             "FILE[SHEET], or SHEET. Repeat it for further tables."},
     {"--bandwidth", OPTION_QUANTITY_TEXT("SPEED", struct estate_options, bandwidth),
      .quantity = QUANTITY_BIT_RATE, .least = 1,
      .help = "Speed of the live migration network (default 10Gbit)."},

@@ -1,8 +1,6 @@
-/* Reads the cells of a row, and collects their faults. */
+/* Reads the cells of a row. */
 #include "sim/estate/estate_rows.h"
 #include <inttypes.h>
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 enum { NAMES_NOTED = 10 };
@@ -44,60 +42,44 @@ void estate_field(const struct estate_row *row, enum estate_field field,
     value[0] = '\0';
 }
 
-/* --- faults --- */
-
-bool estate_fail(struct estate *estate, const char *message) {
-  text_add(&estate->error, message);
-  return false;
+struct estate_cell estate_cell_of(const struct estate_row *row, enum estate_field field) {
+  return (struct estate_cell){row->source, row->index,
+                              field == FIELD_NONE ? COLUMN_NONE
+                                                  : row->source->columns.field[field].column};
 }
 
-bool estate_wrong(const struct estate_row *row, enum estate_field field, const char *format, ...) {
-  struct estate_reading *reading = row->reading;
-  const struct planner_file *file = row->source->file;
-  struct bad_cell bad = {.source = row->source, .row = row->index};
-  char what[1024], value[PLANNER_VALUE_ROOM];
-  va_list arguments;
-  va_start(arguments, format);
-  (void)vsnprintf(what, sizeof what, format, arguments);
-  va_end(arguments);
-  raw_field(row, field, value);
-  if (estate_has(row, field))
-    text_format(&bad.message, "%s%s '%s'", file->format->line == NULL ? ", " : ": ",
-                file->format->column(file, row->source->columns.field[field].column), value);
-  text_format(&bad.message, ": %s", what);
-  size_t at = 0;
-  while (at < reading->bad_count &&
-         (reading->bad_cells[at].source != bad.source ||
-          strcmp(text_get(&reading->bad_cells[at].message), text_get(&bad.message)) != 0))
-    at++;
-  if (at == reading->bad_count && at < BAD_CELLS_MAX) {
-    reading->bad_cells[reading->bad_count++] = bad;
-    return false;
-  }
-  if (at < BAD_CELLS_MAX)
-    reading->bad_cells[at].repeats++;
-  else
-    reading->bad_unlisted++;
-  text_free(&bad.message);
-  return false;
+enum estate_field estate_field_in(const struct estate_source *source, size_t column) {
+  for (size_t i = 0; i < source->rival_count; i++)
+    if (source->rivals[i].column.column == column)
+      return source->rivals[i].field;
+  return estate_columns_field(&source->columns, column);
 }
 
-bool estate_report_faults(struct estate_reading *reading) {
-  struct text *error = &reading->estate->error;
-  size_t count = reading->bad_count;
-  for (size_t i = 0; i < count; i++) {
-    struct bad_cell *bad = &reading->bad_cells[i];
-    text_add(error, error->used > 0 ? "\n" : "");
-    planner_file_place(bad->source->file, bad->row, error);
-    text_add(error, text_get(&bad->message));
-    if (bad->repeats > 0)
-      text_format(error, " (also in %zu more row%s)", bad->repeats, bad->repeats == 1 ? "" : "s");
-    text_free(&bad->message);
-  }
-  if (reading->bad_unlisted > 0)
-    text_format(error, "\nand %zu more errors", reading->bad_unlisted);
-  reading->bad_count = reading->bad_unlisted = 0;
-  return count == 0;
+static double load_in(const struct estate_row *row) {
+  char value[PLANNER_VALUE_ROOM];
+  double percent = 0;
+  estate_field(row, FIELD_LOAD, value);
+  return percent_read(value, UINT16_MAX, &percent) ? percent : 0;
+}
+
+bool estate_row_tells_more(const struct estate_row *row, const struct estate_row *other) {
+  double load = load_in(row), other_load = load_in(other);
+  return load > other_load || (load >= other_load &&
+                               row->source->file->column_count > other->source->file->column_count);
+}
+
+size_t estate_count_rows(const struct estate_reading *reading, enum estate_rows rows) {
+  size_t count = 0;
+  for (size_t i = 0; i < reading->estate->file_count; i++)
+    count += reading->sources[i].columns.rows == rows ? reading->sources[i].file->row_count : 0;
+  return count;
+}
+
+size_t estate_rows_read(const struct estate_source *source) {
+  size_t count = 0;
+  for (size_t row = 0; source->use == TABLE_READ && row < source->file->row_count; row++)
+    count += !source->skipped[row];
+  return count;
 }
 
 size_t estate_note_names(struct estate *estate, const char *what, const struct string_list *names) {
@@ -167,10 +149,11 @@ bool estate_word(const struct estate_row *row, enum estate_field field, enum wor
   estate_field(row, field, text);
   if ((kind == WORD_PRIORITY || kind == WORD_FAILBACK) && text[0] >= '0' && text[0] <= '9')
     return estate_count(row, field, kind == WORD_FAILBACK ? 1 : UINT32_MAX, value);
-  return text[0] == '\0' || cell_word_find(kind, text, value) ||
-         (kind == WORD_DYNAMIC && cell_word_find(WORD_BOOLEAN, text, value)) ||
-         estate_wrong(row, field, "expected %s; --column HEADER=nothing ignores a column",
-                      expected[kind]);
+  if (text[0] == '\0' || cell_word_find(kind, text, value) ||
+      (kind == WORD_DYNAMIC && cell_word_find(WORD_BOOLEAN, text, value)))
+    return true;
+  estate_unknown_word(row->reading, estate_cell_of(row, field), expected[kind]);
+  return false;
 }
 
 bool estate_boolean(const struct estate_row *row, enum estate_field field, bool *value) {
@@ -178,22 +161,4 @@ bool estate_boolean(const struct estate_row *row, enum estate_field field, bool 
   bool ok = estate_word(row, field, WORD_BOOLEAN, &number);
   *value = number != 0;
   return ok;
-}
-
-bool estate_is_stranded(const struct estate_row *row) {
-  char word[PLANNER_VALUE_ROOM];
-  if (!row->reading->estate->has_down_host)
-    return false;
-  estate_field(row, FIELD_STATE, word);
-  return cell_word_is(WORD_FAILED, word);
-}
-
-void estate_power(const struct estate_row *row, struct estate_machine *machine) {
-  uint64_t power = ESTATE_UNSAID;
-  (void)estate_word(row, FIELD_STATE, WORD_STATE, &power);
-  if (power == ESTATE_UNSAID)
-    return;
-  machine->power = (enum machine_power)power;
-  machine->power_said = true;
-  machine->stranded = estate_is_stranded(row);
 }

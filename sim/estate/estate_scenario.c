@@ -239,10 +239,11 @@ void estate_write_assumptions(const struct estate *estate, struct text *study) {
 static void put_all(const struct estate *estate, struct text *out) {
   saved_lines_name_writer(out);
   text_add(out, "# Imported from");
-  for (size_t i = 0; i < estate->file_count; i++) {
-    text_add(out, i > 0 ? ", " : " ");
-    put_file_name(estate->files[i].path, out);
-  }
+  for (size_t i = 0, named = 0; i < estate->file_count; i++)
+    if (estate->files[i].ignored == NULL) {
+      text_add(out, named++ > 0 ? ", " : " ");
+      put_file_name(estate->files[i].path, out);
+    }
   text_format(out,
               ".\n"
               "# Not in the files, and therefore assumed: a witness, a %s live migration network,\n"

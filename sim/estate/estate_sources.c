@@ -1,128 +1,9 @@
-/* Decides what each file lists and in which units, and explains that in the notes. */
+/* Decides in which units each file is read, and explains in the notes what is read. */
 #include "sim/estate/estate_rows.h"
-#include "sim/estate/host_names.h"
-#include "sim/tables/header.h"
-#include "sim/text/json_writer.h"
-#include <stdlib.h>
+#include "sim/estate/given_meanings.h"
 #include <string.h>
 
 static const char *const rows_are[] = {"VM", "host", "group"};
-
-/* --- VMs or hosts --- */
-
-/* Whether another file names one of the first rows as a host of its VMs or roles. */
-static bool names_hosts(struct estate_reading *reading, const struct estate_source *source,
-                        const struct estate_columns *as_hosts) {
-  enum { ROWS_TRIED = 8 };
-  static const enum estate_rows kinds[] = {ROWS_MACHINES, ROWS_GROUPS};
-  char name[PLANNER_VALUE_ROOM], host[PLANNER_VALUE_ROOM];
-  for (size_t index = 0; index < source->file->row_count && index < ROWS_TRIED; index++) {
-    planner_file_value(source->file, index, as_hosts->field[FIELD_NAME].column, name);
-    for (size_t i = 0; name[0] != '\0' && i < sizeof kinds / sizeof kinds[0]; i++)
-      for (struct estate_row row = {.reading = reading}; estate_next_row(&row, kinds[i]);) {
-        estate_field(&row, FIELD_HOST, host);
-        if (host_name_resembles(name, host))
-          return true;
-      }
-  }
-  return false;
-}
-
-/* What the name of a file or sheet suggests, such as hosts.csv; else ROWS_COUNT. */
-static enum estate_rows rows_by_path(const char *path) {
-  const char *name = path;
-  for (; *path != '\0'; path++)
-    if (strchr("/\\[", *path) != NULL)
-      name = path + 1;
-  const struct header words = header_letters(name);
-  if (strstr(words.letters, "host") != NULL || strstr(words.letters, "node") != NULL)
-    return ROWS_HOSTS;
-  return strstr(words.letters, "vm") != NULL || strstr(words.letters, "machine") != NULL
-             ? ROWS_MACHINES
-             : ROWS_COUNT;
-}
-
-static bool is_listed(const struct estate_reading *reading, enum estate_rows rows) {
-  for (size_t i = 0; i < reading->estate->file_count; i++)
-    if (reading->sources[i].columns.rows == rows)
-      return true;
-  return false;
-}
-
-/* A file with only names and memory supplies what the other files lack. */
-static enum estate_rows rows_by_others(const struct estate_reading *reading) {
-  if (!is_listed(reading, ROWS_MACHINES))
-    return ROWS_MACHINES;
-  return is_listed(reading, ROWS_HOSTS) ? ROWS_COUNT : ROWS_HOSTS;
-}
-
-static void take_columns(struct estate_source *source, const struct estate_header *header,
-                         enum estate_rows rows) {
-  source->columns = header->as[rows == ROWS_COUNT ? ROWS_MACHINES : rows];
-  source->columns.rows = rows;
-}
-
-/* Headers can mislead.  Where the files would lack VMs to place, a list of servers supplies them.
- * Where they would lack hosts, a list of names, states and memory that is called "hosts" does. */
-static void supply_missing_kind(struct estate_reading *reading, struct estate_header *headers) {
-  struct estate *estate = reading->estate;
-  bool lacks_machines = estate_places(estate->options) && !is_listed(reading, ROWS_MACHINES);
-  bool lacks_hosts = !is_listed(reading, ROWS_HOSTS), other_machines = false;
-  for (size_t i = 0; i < estate->file_count; i++)
-    other_machines = other_machines || (reading->sources[i].columns.rows == ROWS_MACHINES &&
-                                        rows_by_path(estate->files[i].path) != ROWS_HOSTS);
-  for (size_t i = 0; i < estate->file_count; i++) {
-    struct estate_source *source = &reading->sources[i];
-    bool called_hosts = rows_by_path(source->file->path) == ROWS_HOSTS;
-    if (lacks_hosts && other_machines && called_hosts && headers[i].machines_or_hosts) {
-      take_columns(source, &headers[i], ROWS_HOSTS);
-    } else if (lacks_machines && !called_hosts && source->columns.rows == ROWS_HOSTS) {
-      estate_header_borrow(&headers[i]);
-      take_columns(source, &headers[i], ROWS_MACHINES);
-      text_format(&estate->notes, "%s: taken for a list of VMs, because no other file has VMs\n",
-                  source->file->path);
-      estate->guesses[GUESSED_KIND_OF_LIST]++;
-    }
-  }
-}
-
-static bool find_kinds(struct estate_reading *reading, struct estate_header *headers) {
-  struct estate *estate = reading->estate;
-  struct estate_source *sources = reading->sources;
-  size_t undecided = 0;
-  for (size_t i = 0; i < estate->file_count; i++) {
-    if (!estate_header_read(sources[i].file, &headers[i])) {
-      text_format(&estate->error,
-                  "%s: expected a name column (VM or Host) and a memory column, or the Name and "
-                  "OwnerNode columns of Get-ClusterGroup; name other columns with --column "
-                  "HEADER=name and --column HEADER=memory",
-                  sources[i].file->path);
-      estate->needs = "--column";
-      return false;
-    }
-    take_columns(&sources[i], &headers[i], headers[i].rows);
-  }
-  for (size_t i = 0; i < estate->file_count; i++) {
-    if (headers[i].machines_or_hosts &&
-        names_hosts(reading, &sources[i], &headers[i].as[ROWS_HOSTS]))
-      take_columns(&sources[i], &headers[i], ROWS_HOSTS);
-    else if (headers[i].rows == ROWS_COUNT)
-      take_columns(&sources[i], &headers[i], rows_by_path(sources[i].file->path));
-    undecided += sources[i].columns.rows == ROWS_COUNT;
-  }
-  for (size_t i = 0; i < estate->file_count; i++) {
-    if (sources[i].columns.rows == ROWS_COUNT && undecided == 1)
-      take_columns(&sources[i], &headers[i], rows_by_others(reading));
-    if (sources[i].columns.rows != ROWS_COUNT)
-      continue;
-    text_format(&estate->error,
-                "%s: the rows could be VMs or hosts: call the name column VM or Host",
-                sources[i].file->path);
-    return false;
-  }
-  supply_missing_kind(reading, headers);
-  return true;
-}
 
 /* --- notes --- */
 
@@ -147,12 +28,10 @@ static void note_sizes(struct estate *estate, const struct estate_source *source
 static void note_columns(struct estate *estate, const struct estate_source *source) {
   const struct planner_file *file = source->file;
   struct string_list used = {0}, ignored = {0};
-  size_t count = 0;
-  for (size_t row = 0; row < file->row_count; row++)
-    count += !source->skipped[row];
+  size_t count = estate_rows_read(source);
   for (size_t column = 0; column < file->column_count; column++)
     if (file->format->column(file, column)[0] != '\0')
-      string_list_add(estate_columns_use(&source->columns, column) ? &used : &ignored,
+      string_list_add(estate_field_in(source, column) != FIELD_NONE ? &used : &ignored,
                       file->format->column(file, column));
   text_format(&estate->notes, "%s: %zu %s%s from ", file->path, count,
               rows_are[source->columns.rows], count == 1 ? "" : "s");
@@ -166,48 +45,26 @@ static void note_columns(struct estate *estate, const struct estate_source *sour
   string_list_free(&ignored);
 }
 
-static void warn_of_meanings(struct estate *estate) {
-  const struct given_names *meanings = &estate->options->columns;
-  for (size_t i = 0; i < meanings->count; i++) {
-    bool found = false;
-    for (const struct planner_file *file = estate->files; file < estate->files + estate->file_count;
-         file++)
-      for (size_t column = 0; column < file->column_count; column++)
-        found =
-            found || estate_meaning_applies(meanings->name[i], file->format->column(file, column));
-    if (!found)
-      text_format(&estate->notes,
-                  "warning: --column %s has no effect, because no file has that column\n",
-                  meanings->name[i]);
-  }
-}
-
-void estate_list_tables(struct estate *estate, const struct estate_source *sources) {
-  struct text *json = &estate->tables;
+/* The sheets of a workbook follow each other, and share a note. */
+static void note_ignored(struct estate *estate) {
+  const char *workbook = NULL;
   for (size_t i = 0; i < estate->file_count; i++) {
     const struct planner_file *file = &estate->files[i];
-    size_t count = 0;
-    for (size_t row = 0; file->element != NULL && row < file->row_count; row++)
-      count += !sources[i].skipped[row];
-    json_begin_object(json, NULL);
-    json_put_string(json, "name", file->path);
-    json_put_string(json, "element", file->element);
-    json_put_number(json, "rows", count);
-    json_begin_array(json, "columns");
-    for (size_t column = 0; column < file->column_count; column++) {
-      char example[PLANNER_VALUE_ROOM] = "";
-      if (file->row_count > 0)
-        planner_file_value(file, 0, column, example);
-      json_begin_object(json, NULL);
-      json_put_string(json, "header", file->format->column(file, column));
-      json_put_string(json, "example", example);
-      json_put_bool(json, "used",
-                    file->element != NULL && estate_columns_use(&sources[i].columns, column));
-      json_end_object(json);
+    if (file->ignored == NULL)
+      continue;
+    bool continues = workbook != NULL && workbook == file->origin;
+    text_add(&estate->notes, continues ? ", " : workbook != NULL ? "\n" : "");
+    workbook = file->origin;
+    if (workbook == NULL) {
+      text_format(&estate->notes, "%s: ignored, because %s\n", file->path, file->ignored);
+      continue;
     }
-    json_end_array(json);
-    json_end_object(json);
+    if (!continues)
+      text_format(&estate->notes, "%s: ignored sheets: ", workbook);
+    const char *sheet = file->path + strlen(workbook) + strlen("[");
+    text_add_n(&estate->notes, sheet, strlen(sheet) - strlen("]"));
   }
+  text_add(&estate->notes, workbook != NULL ? "\n" : "");
 }
 
 /* --- rows and units --- */
@@ -269,7 +126,7 @@ static bool find_units(struct estate *estate, struct estate_source *source) {
       text_format(&estate->notes, "%s; the column is ignored\n", text_get(&problem));
       column->column = COLUMN_NONE;
     } else {
-      text_format(&estate->error, "%s%s", estate->error.used > 0 ? "\n" : "", text_get(&problem));
+      estate_blame(estate, source->file, text_get(&problem));
       ok = false;
     }
     text_free(&problem);
@@ -279,16 +136,19 @@ static bool find_units(struct estate *estate, struct estate_source *source) {
 
 bool estate_understand_files(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
-  struct estate_header *headers = calloc(estate->file_count + 1, sizeof *headers);
-  bool ok = headers != NULL ? find_kinds(reading, headers) : estate_fail(estate, "out of memory");
-  free(headers);
-  warn_of_meanings(estate);
-  if (!ok)
-    return false;
+  bool ok = estate_find_kinds(reading);
+  note_ignored(estate);
+  given_warn_of_unused(&estate->options->columns, &estate->options->tables, estate->files,
+                       estate->file_count, &estate->notes);
   for (size_t i = 0; i < estate->file_count; i++) {
     struct estate_source *source = &reading->sources[i];
+    if (source->use != TABLE_READ)
+      continue;
+    if (!estate_find_rivals(source))
+      return estate_fail(estate, "out of memory");
     estate->files[i].element = rows_are[source->columns.rows];
-    if (source->columns.rows != ROWS_GROUPS)
+    if (estate_columns_have(&source->columns, FIELD_MEMORY) ||
+        estate_columns_have(&source->columns, FIELD_ASSIGNED))
       estate_skip_summaries(reading, source);
     skip_templates(reading, source);
     note_columns(estate, source);

@@ -7,12 +7,15 @@ static void add_role_line(struct text *line, struct string_list *lines) {
   text_clear(line);
 }
 
-/* The start fails if no host has the memory, and the cluster then tries again when a node joins.
+/* A paused node refuses the start, so the first line says that the VM is meant to run.
+ * The start fails if no host has the memory, and the cluster then tries again when a node joins.
  * Otherwise the role has failed for a reason that is not in the files, and a fault stands for it.
  * That fault is delayed, because an immediate one is an error for a resource that has failed. */
 void failed_role_write(const char *role, const char *resource, uint64_t restart_action,
                        struct string_list *lines) {
   struct text line = {0};
+  text_format(&line, "(Get-ClusterResource %s).PersistentState = 1", AS_PATTERN(resource));
+  add_role_line(&line, lines);
   text_format(&line, "Start-ClusterGroup -Name %s -Wait 0 -ErrorAction SilentlyContinue | Out-Null",
               AS_NAME(role));
   add_role_line(&line, lines);

@@ -4,6 +4,7 @@
 #include "sim/scenario/language/default_pool.h"
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static const struct {
@@ -29,6 +30,32 @@ void estate_guess_about(struct estate *estate, enum estate_guess guess, const ch
   (void)vsnprintf(subject, sizeof subject, format, arguments);
   va_end(arguments);
   write_guess(guess, subject, &estate->doubts);
+}
+
+static int compare_named(const void *left, const void *right) {
+  return strcmp(*(char *const *)left, *(char *const *)right);
+}
+
+/* The first names in the alphabet stand for all, whichever rows they have. */
+void estate_guess_about_names(struct estate *estate, enum estate_guess guess,
+                              const struct string_list *names) {
+  enum { NAMES_IN_CAUTION = 3 };
+  struct text subject = {0};
+  char **sorted = string_list_vector(names);
+  size_t count = 0;
+  while (sorted != NULL && sorted[count] != NULL)
+    count++;
+  if (count > 0)
+    qsort((void *)sorted, count, sizeof *sorted, compare_named);
+  for (size_t i = 0; i < count && i < NAMES_IN_CAUTION; i++)
+    text_format(&subject, "%s%s", i == 0 ? "" : i + 1 == count ? " and " : ", ", sorted[i]);
+  if (count > NAMES_IN_CAUTION)
+    text_format(&subject, " and %zu more", count - NAMES_IN_CAUTION);
+  if (count > 0)
+    estate_guess_about(estate, guess, "%s %s", text_get(&subject), count == 1 ? "is" : "are");
+  estate->doubts.failed = estate->doubts.failed || sorted == NULL || subject.failed;
+  free((void *)sorted);
+  text_free(&subject);
 }
 
 void estate_write_guesses(const struct estate *estate, struct text *study) {

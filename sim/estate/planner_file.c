@@ -29,13 +29,12 @@ static bool is_json(const struct table_file *table) {
   return first < table->size && (table->bytes[first] == '[' || table->bytes[first] == '{');
 }
 
-bool planner_files_open(struct planner_files *files, const char *path, struct text *notes,
+static bool open_tables(struct planner_files *files, const char *path, struct text *notes,
                         struct text *error) {
   char problem[600];
   struct table_file table;
   struct planner_file file;
   bool ok = false;
-  assert(files != NULL && path != NULL);
   if (!table_file_read(path, &table, problem, sizeof problem)) {
     text_add(error, problem);
     return false;
@@ -43,18 +42,34 @@ bool planner_files_open(struct planner_files *files, const char *path, struct te
   if (table.windows_1252)
     text_format(notes, "%s: not UTF-8, so it is read as Windows-1252\n", path);
   if (table.is_workbook)
-    ok = planner_workbook_open(path, &table, files, notes, error);
+    ok = planner_workbook_open(path, &table, files, error);
   else if (is_json(&table) ? planner_json_parse(path, table.bytes, table.size, &file, error)
-                           : planner_csv_parse(path, &table, &file, error))
+                           : planner_csv_parse(path, &table, files->meanings, &file, error))
     ok = planner_files_add(files, &file, error);
   free(table.bytes);
   return ok;
+}
+
+bool planner_files_open(struct planner_files *files, const char *path, struct text *notes,
+                        struct text *error) {
+  assert(files != NULL && path != NULL);
+  struct text problem = {0};
+  struct planner_file unreadable = {.path = path};
+  size_t before = files->count;
+  if (open_tables(files, path, notes, &problem))
+    return true;
+  while (files->count > before)
+    planner_file_close(&files->items[--files->count]);
+  string_list_add(&unreadable.errors, problem.used > 0 ? text_get(&problem) : "out of memory");
+  text_free(&problem);
+  return planner_files_add(files, &unreadable, error);
 }
 
 void planner_file_close(struct planner_file *file) {
   assert(file != NULL);
   if (file->content != NULL)
     file->format->close(file);
+  string_list_free(&file->errors);
   *file = (struct planner_file){0};
 }
 

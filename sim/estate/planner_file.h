@@ -1,7 +1,7 @@
 #ifndef SIM_ESTATE_PLANNER_FILE_H
 #define SIM_ESTATE_PLANNER_FILE_H
 /* An inventory file (CSV, PowerShell's JSON, or a sheet of a workbook) as rows of named values. */
-#include "sim/text/text.h"
+#include "sim/text/string_list.h"
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -28,24 +28,27 @@ struct planner_format {
 };
 
 struct planner_file {
-  const char *path;
+  const char *path;   /* the table's name; that of a sheet is "book.xlsx[Sheet]" */
+  const char *origin; /* the workbook of a sheet; NULL for other tables */
   const struct planner_format *format;
   void *content;
   size_t column_count, row_count;
   bool decimal_point;                 /* a comma in a number is a thousands separator */
   const char *element;                /* what messages call a row, such as "VM"; NULL until known */
   const struct given_names *meanings; /* of columns, as in estate_options; or NULL */
+  const char *ignored;                /* why the table is not read; NULL if it is */
+  struct string_list errors;          /* the lines of the error that are about this table */
 };
 
 struct planner_files {
   struct planner_file *items;
   size_t count;
   const struct given_names *meanings; /* for each of them */
-  bool has_unknown_sheet; /* the last one, from a workbook in which no header was understood */
+  const struct given_names *kinds;    /* of tables, as in estate_options */
 };
 
-/* Appends a file, or the sheets of a workbook that are inventories.  On failure, returns false and
- * sets `error`, with the file name and the line if known. */
+/* Appends a file, or the sheets of a workbook.  A file that cannot be read becomes a table without
+ * columns, and with an error.  Returns false and sets `error` if memory runs out. */
 bool planner_files_open(struct planner_files *files, const char *path, struct text *notes,
                         struct text *error);
 

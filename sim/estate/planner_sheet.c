@@ -1,11 +1,12 @@
 #include "sim/estate/planner_sheet.h"
 #include "sim/estate/columns.h"
+#include "sim/estate/given_meanings.h"
 #include "sim/tables/header.h"
 #include "sim/tables/workbook.h"
-#include "sim/text/string_list.h"
 #include <stdlib.h>
 
 enum { TITLE_ROWS_MAX = 10, PROBLEM_SIZE = 600 }; /* title rows stand above the header */
+enum { UNKNOWN_SHEET_ROWS_MAX = 1000 };
 
 struct content {
   struct sheet sheet;
@@ -47,7 +48,8 @@ static void begin_at(struct planner_file *file, size_t head) {
   file->decimal_point = sheet->separator == ',';
 }
 
-/* Begins at the first row that names columns we know.  Returns false if there is none. */
+/* Begins at the first row that names columns we know.  Returns false if there is none, and then
+ * begins at the top. */
 static bool find_header(struct planner_file *file) {
   for (size_t head = 0; head < TITLE_ROWS_MAX && head < sheet_of(file)->row_count; head++) {
     struct estate_header header;
@@ -55,22 +57,24 @@ static bool find_header(struct planner_file *file) {
     if (estate_header_read(file, &header))
       return true;
   }
+  begin_at(file, 0);
   return false;
 }
 
-bool planner_csv_parse(const char *path, const struct table_file *table, struct planner_file *file,
+bool planner_csv_parse(const char *path, const struct table_file *table,
+                       const struct given_names *meanings, struct planner_file *file,
                        struct text *error) {
   char problem[PROBLEM_SIZE] = "out of memory";
   struct content *content = calloc(1, sizeof *content);
-  *file = (struct planner_file){.path = path, .format = &format, .content = content};
+  *file = (struct planner_file){
+      .path = path, .format = &format, .content = content, .meanings = meanings};
   if (content == NULL ||
       !sheet_parse(path, table->bytes, table->size, &content->sheet, problem, sizeof problem)) {
     text_add(error, problem);
     planner_file_close(file);
     return false;
   }
-  if (!find_header(file))
-    begin_at(file, 0);
+  (void)find_header(file);
   return true;
 }
 
@@ -80,7 +84,6 @@ struct opening {
   const char *path;
   struct workbook *workbook;
   struct planner_files *files;
-  struct string_list ignored; /* the names of sheets */
   struct text *error;
 };
 
@@ -96,44 +99,63 @@ static bool is_from_rvtools(const struct workbook *workbook) {
   return false;
 }
 
-/* Leaves `file` closed if the sheet is empty, or without `any` if it is not an inventory. */
-static bool read_sheet(struct opening *opening, size_t index, size_t rows, bool any,
-                       struct planner_file *file) {
+/* These repeat the VMs and hosts with other meanings of "memory" and "state". */
+static bool is_detail_of_rvtools(const struct workbook *workbook, size_t index) {
+  return header_contains(
+      workbook_sheet_name(workbook, index),
+      "vcpu$ vmemory$ vdisk$ vpartition$ vnetwork$ vfloppy$ vcd$ vusb$ vsnapshot$ vtools$ vsource$ "
+      "vrp$ vcluster$ vhba$ vnic$ vswitch$ vport$ vscvmk$ vdatastore$ vmultipath$ vlicense$ "
+      "vfileinfo$ vhealth$ vmetadata$");
+}
+
+static bool name_sheet(const struct opening *opening, size_t index, struct planner_file *file) {
   struct content *content = calloc(1, sizeof *content);
-  *file = (struct planner_file){
-      .format = &format, .content = content, .meanings = opening->files->meanings};
+  *file = (struct planner_file){.origin = opening->path,
+                                .format = &format,
+                                .content = content,
+                                .meanings = opening->files->meanings};
   if (content == NULL)
     return false;
   text_format(&content->path, "%s[%s]", opening->path,
               workbook_sheet_name(opening->workbook, index));
   file->path = text_get(&content->path);
-  bool ok = workbook_read_sheet(opening->workbook, index, rows, &content->sheet);
-  if (ok && any && content->sheet.row_count > 0)
-    begin_at(file, 0);
-  if (!ok || !(any || find_header(file)) || file->row_count == 0)
-    planner_file_close(file);
-  return ok;
+  return !content->path.failed;
 }
 
 /* Looks at the first rows before it reads all, because other sheets can be very large. */
-static bool take_sheet(struct opening *opening, size_t index, bool rvtools) {
-  struct planner_file file = {0};
-  /* RVTools' other sheets repeat the VMs with other meanings of "memory". */
-  bool wanted = !rvtools || is_named(opening->workbook, index, "rvtools? tab? vinfo") ||
-                is_named(opening->workbook, index, "rvtools? tab? vhost");
-  if (wanted && !read_sheet(opening, index, TITLE_ROWS_MAX + 1, false, &file))
+static bool read_sheet(const struct opening *opening, size_t index, bool is_wanted,
+                       struct planner_file *file) {
+  struct sheet *sheet = &((struct content *)file->content)->sheet;
+  if (!workbook_read_sheet(opening->workbook, index, TITLE_ROWS_MAX + 1, sheet))
     return false;
-  if (file.content == NULL) {
-    string_list_add(&opening->ignored, workbook_sheet_name(opening->workbook, index));
+  if (sheet->row_count == 0)
     return true;
-  }
+  size_t rows = find_header(file) || is_wanted ? SIZE_MAX : UNKNOWN_SHEET_ROWS_MAX;
+  sheet_free(sheet);
+  if (!workbook_read_sheet(opening->workbook, index, rows, sheet))
+    return false;
+  (void)find_header(file);
+  return true;
+}
+
+static bool take_sheet(const struct opening *opening, size_t index, bool rvtools) {
+  struct planner_file file;
+  enum estate_rows given = ROWS_COUNT;
+  bool ok = name_sheet(opening, index, &file);
+  bool is_wanted =
+      ok && given_kind_find(opening->files->kinds, &file, &given) && given != ROWS_COUNT;
+  if (ok && rvtools && !is_wanted && is_detail_of_rvtools(opening->workbook, index))
+    file.ignored = "of RVTools' own sheets, only vInfo and vHost are read";
+  else if (ok)
+    ok = read_sheet(opening, index, is_wanted, &file);
+  if (ok && (file.ignored != NULL || file.column_count > 0))
+    return planner_files_add(opening->files, &file, opening->error);
   planner_file_close(&file);
-  return read_sheet(opening, index, SIZE_MAX, false, &file) &&
-         (file.content == NULL || planner_files_add(opening->files, &file, opening->error));
+  return ok;
 }
 
 bool planner_workbook_open(const char *path, const struct table_file *table,
-                           struct planner_files *files, struct text *notes, struct text *error) {
+                           struct planner_files *files, struct text *error) {
   char problem[PROBLEM_SIZE] = "out of memory";
   struct opening opening = {.path = path, .files = files, .error = error};
   size_t before = files->count;
@@ -141,25 +163,10 @@ bool planner_workbook_open(const char *path, const struct table_file *table,
   bool ok = opening.workbook != NULL, rvtools = ok && is_from_rvtools(opening.workbook);
   for (size_t i = 0; ok && workbook_sheet_name(opening.workbook, i) != NULL; i++)
     ok = take_sheet(&opening, i, rvtools);
-  if (!ok && error->used == 0) {
+  if (!ok && error->used == 0)
     text_add(error, problem);
-  } else if (ok && files->count == before) {
-    struct planner_file first = {0}; /* so that the user can be shown its columns */
-    if (workbook_sheet_name(opening.workbook, 0) != NULL &&
-        read_sheet(&opening, 0, TITLE_ROWS_MAX, true, &first) && first.content != NULL)
-      files->has_unknown_sheet = planner_files_add(files, &first, error);
-    ok = false;
-    text_format(error,
-                "%s: expected a sheet with a name column (VM or Host) and a memory column, "
-                "but there is none among ",
-                path);
-    string_list_join(&opening.ignored, error);
-  } else if (ok && opening.ignored.items.used > 0) {
-    text_format(notes, "%s: ignored sheets: ", path);
-    string_list_join(&opening.ignored, notes);
-    text_add(notes, "\n");
-  }
-  string_list_free(&opening.ignored);
+  else if (ok && files->count == before)
+    text_format(error, "%s: all sheets are empty", path);
   workbook_close(opening.workbook);
-  return ok;
+  return ok && files->count > before;
 }

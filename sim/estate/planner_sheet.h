@@ -4,12 +4,15 @@
 #include "sim/estate/planner_file.h"
 #include "sim/tables/table_file.h"
 
-bool planner_csv_parse(const char *path, const struct table_file *table, struct planner_file *file,
+/* `meanings` may be NULL. */
+bool planner_csv_parse(const char *path, const struct table_file *table,
+                       const struct given_names *meanings, struct planner_file *file,
                        struct text *error);
 
-/* Appends vInfo and vHost of an RVTools export.  Of any other workbook it appends the sheets that
- * list VMs, hosts or roles. */
+/* Appends the sheets that are not empty.  One whose header is not understood has only its first
+ * rows.  RVTools' own sheets other than vInfo and vHost have no cells, and are marked as ignored.
+ */
 bool planner_workbook_open(const char *path, const struct table_file *table,
-                           struct planner_files *files, struct text *notes, struct text *error);
+                           struct planner_files *files, struct text *error);
 
 #endif

@@ -1,6 +1,8 @@
 /* Cautions from the columns, mostly of RVTools, that are not simulated, but can refute a verdict.
  */
 #include "sim/estate/estate_rows.h"
+#include "sim/estate/given_meanings.h"
+#include "sim/estate/host_rows.h"
 #include "sim/tables/header.h"
 
 /* Headers and cells are as for header_contains().  The cell NULL stands for True. */
@@ -18,8 +20,6 @@ static const struct refuting_column {
     {ROWS_HOSTS, GUESSED_QUARANTINE, "inquarantinemode$", NULL},
     {ROWS_HOSTS, GUESSED_TIERED_MEMORY, "memorytieringtype$", "software nvme"},
     {ROWS_HOSTS, GUESSED_VSAN_DOMAINS, "vsanfaultdomainname$", "^"},
-    {ROWS_HOSTS, GUESSED_UNREAD_STATE, "health condition zustand note comment remark bemerkung",
-     "^down ^offline ^failed ^broken ^dead$ ^faulty ^defe ^maintenance ^inmaintenance ^wartung"},
 };
 
 static bool other_row_has(const struct estate_source *source, size_t column, size_t own,
@@ -61,9 +61,12 @@ static void doubt_missing_vms(struct estate_reading *reading) {
   double listed = 0, assigned = 0, used = 0, vms = 0, percent = 0;
   for (size_t i = 0; i < estate->machine_count; i++)
     listed += (double)(estate->machines[i].memory >> 20);
-  for (struct estate_row row = {.reading = reading}; estate_next_row(&row, ROWS_HOSTS);) {
+  for (size_t i = 0; i < reading->host_count; i++) {
+    const struct estate_row row = reading->hosts[i].row;
     char value[PLANNER_VALUE_ROOM];
     uint64_t memory = 0;
+    if (row.source->columns.rows != ROWS_HOSTS)
+      continue;
     vms += (double)estate_optional_number(&row, FIELD_VM_COUNT);
     assigned += (double)estate_optional_number(&row, FIELD_VM_MEBIBYTES);
     estate_field(&row, FIELD_DEMAND_PERCENT, value);
@@ -89,10 +92,7 @@ void estate_doubt_refuting_columns(struct estate_reading *reading) {
         continue;
       for (size_t column = 0; column < source->file->column_count; column++) {
         const char *header = source->file->format->column(source->file, column);
-        bool is_state =
-            rule->guess == GUESSED_UNREAD_STATE && estate_columns_use(&source->columns, column);
-        if (header_contains(header, rule->header) && !is_state &&
-            !estate_meaning_is_given(&estate->options->columns, header))
+        if (header_contains(header, rule->header) && !given_meaning_exists(source->file, column))
           estate->guesses[rule->guess] += count_refuting(source, column, rule);
       }
     }

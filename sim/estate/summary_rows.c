@@ -6,16 +6,7 @@
 
 /* Whether a word of the text means "total", as in "Grand total" or "HV01 Total". */
 static bool mentions_total(const char *text) {
-  char word[PLANNER_VALUE_ROOM];
-  while (*text != '\0') {
-    size_t length = strcspn(text, " (:");
-    memcpy(word, text, length);
-    word[length] = '\0';
-    if (cell_word_is(WORD_TOTAL, word))
-      return true;
-    text += length + (text[length] != '\0');
-  }
-  return false;
+  return cell_mentions(WORD_TOTAL, text, " (:");
 }
 
 /* What a row has besides its name and numbers. */

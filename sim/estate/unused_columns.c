@@ -1,5 +1,6 @@
 /* Finds the columns that are not read, although they may change the number or size of VMs. */
 #include "sim/estate/estate_rows.h"
+#include "sim/estate/given_meanings.h"
 #include "sim/tables/header.h"
 
 /* Parts of headers, as for header_contains(). */
@@ -46,11 +47,12 @@ void estate_doubt_unused_columns(struct estate_reading *reading) {
     const struct estate_columns *columns = &source->columns;
     /* Without a sign of Dynamic Memory, a maximum has no effect. */
     bool is_static = !columns->has_startup && !estate_columns_have(columns, FIELD_DYNAMIC);
-    for (size_t column = 0; column < source->file->column_count; column++) {
+    for (size_t column = 0; source->use == TABLE_READ && column < source->file->column_count;
+         column++) {
       const char *header = source->file->format->column(source->file, column);
-      bool is_settled = estate_columns_use(columns, column) &&
+      bool is_settled = estate_columns_field(columns, column) != FIELD_NONE &&
                         !(is_static && column == columns->field[FIELD_MAXIMUM].column);
-      is_settled = is_settled || estate_meaning_is_given(&estate->options->columns, header);
+      is_settled = is_settled || given_meaning_exists(source->file, column);
       if (is_settled || !header_contains(header, QUANTITY " " MEMORY " " PROCESSORS) ||
           header_contains(header, NO_SIZE))
         continue;

@@ -105,7 +105,8 @@ bool short_question_is_given(const struct short_question *question, const char *
     return *(const bool *)field;
   if (option->read == option_quantity)
     return *(const uint64_t *)field != 0;
-  if (field == &question->estate.clusters || field == &question->estate.columns)
+  if (field == &question->estate.clusters || field == &question->estate.columns ||
+      field == &question->estate.tables)
     return ((const struct given_names *)field)->count > 0;
   const char *text = *(const char *const *)field, *initial = *(const char *const *)unset;
   return text != NULL && (initial == NULL || strcmp(text, initial) != 0);

@@ -30,6 +30,10 @@ static const char *advice_on_bytes(const char *path, const struct table_file *fi
   if (is_counter_log(path))
     return "a binary performance log cannot be read: convert it with relog FILE.blg -f CSV -o "
            "FILE.csv";
+  if (begins(file, "%PDF-"))
+    return "a PDF cannot be read: export its table as .xlsx or CSV";
+  if (begins(file, "\x89PNG") || begins(file, "\xFF\xD8\xFF"))
+    return "a picture cannot be read: export its table as .xlsx or CSV";
   if (begins(file, "ElfFile"))
     return "an event log cannot be read: convert it with Get-WinEvent -Path FILE.evtx | Export-Csv";
   if (!begins(file, "\xD0\xCF\x11\xE0"))

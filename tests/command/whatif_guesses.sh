@@ -45,8 +45,11 @@ input_for() {
   OWNER) table groups.csv Name,OwnerNode A,H2 && echo one-off.csv hosts-2.csv groups.csv ;;
   HOST_NAME) table hosts.csv Host,MemoryGB old-hyperv1,64 H2,64 && vms MemoryGB A,hyperv1,4 | sed 's/hosts-2/hosts/' ;;
   HOST_ADDED) vms MemoryGB A,H9,4 && echo --host-memory 64GiB ;;
-  HOST_STATE) hosts Host,MemoryGB,Status H1,128,Purple H2,128,Up ;;
+  HOST_STATE) hosts Host,MemoryGB,Status H1,128, H2,128,Up ;;
   UNREAD_STATE) hosts Host,MemoryGB,Health H1,128,Broken H2,128,OK ;;
+  UNREAD_SIZES) echo "$root/tests/vectors/inventories/unread-sizes.xlsx" ;;
+  NO_NODE) hosts Host,MemoryGB H1,128 H2,128 H3,128 ;;
+  NO_ROLE) table groups.csv Name,OwnerNode A,H1 && echo one-off.csv hosts-2.csv groups.csv ;;
   UNREACHABLE) hosts Host,MemoryGB,Status H1,128,NotResponding H2,128,Up ;;
   HYPERVISOR) vms MemoryGB,Hypervisor A,H1,4,KVM | xargs "$wsfcsim" import >kvm.scn 2>/dev/null && echo kvm.scn ;;
   HOST_PROCESSORS) vms MemoryGB,CPUs A,H1,4,64 ;;

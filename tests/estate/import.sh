@@ -36,7 +36,7 @@ same hyper-v get-vm.json get-vmhost.json
 same roles get-clustergroup.json get-vm.json get-vmhost.json
 expect 0 '^New-Cluster -Name PROD -Node HV01,HV02$' cat roles.scn
 expect 0 '^\(Get-ClusterGroup "SQL Server 1"\)\.Priority = 3000$' cat roles.scn
-expect 1 '' grep 'VMName "O' roles.scn
+expect 0 '' grep 'VMName "O' roles.scn # it has no role of its name, but IsClustered is true
 expect 0 'get-vm.json: MemoryAssigned read as bytes: 8 to 64 GiB' cat roles.txt
 expect 0 'get-vm.json: ignored columns: Uptime' cat roles.txt
 same semicolons get-vm.csv get-vmhost.json

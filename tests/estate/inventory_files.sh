@@ -50,7 +50,7 @@ table faults.csv VM,Host,State,MemoryGB,IsClustered,Template A,H1,Busy,4,True,no
   C,H9,Running,4,perhaps,no D,H9,Running,4,True,maybe
 for fault in "2: State 'Busy': expected a state" "3: MemoryGB 'lots': expected a size" \
   "4: Host 'H9': .* \(also in 1 more row\)" "4: IsClustered 'perhaps': expected True or False" \
-  "5: Template 'maybe': expected True or False; --column HEADER=nothing"; do
+  "5: Template 'maybe': expected True or False; --column faults.csv:Template=nothing"; do
   refuses "faults.csv:$fault" faults.csv hosts.csv
 done
 awk 'BEGIN { print "VM,Host,MemoryGB"; for (i = 1; i <= 203; i++) print "vm" i ",H1,size" i }' >many.csv

@@ -64,7 +64,6 @@ END
 table nodes.csv Name,Status,MemoryGB H1,Disconnected,100 H2,green,100
 imports 'H1 100GiB; H2 100GiB; A on H1 80GiB; B on H2 80GiB' large.csv nodes.csv --reserve 4GiB
 shows '^H1 cannot be reached but lists running VMs, so it is paused'
-shows "^nodes.csv:3: the state 'green' is not known"
 table homeless.csv VM,MemoryGB A,8 B,8
 table my-hosts.csv Name,State,MemoryGB H1,Down,64 H2,Up,64
 imports "$two; A on H2 8GiB; B on H2 8GiB" homeless.csv my-hosts.csv

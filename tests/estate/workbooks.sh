@@ -112,7 +112,9 @@ damaged() {
   refuses "bad.xlsx: $why" bad.xlsx
 }
 book Data
-damaged 'expected a sheet with a name column .* none among Data$' a,b 1,2
+sheet 1 a,b 1,2
+pack bad.xlsx
+refuses 'bad.xlsx\[Data\]: expected a name column' bad.xlsx
 damaged 'the workbook is damaged \(xl/1.xml:3: mismatched tag' '<row>'
 damaged 'the workbook is damaged \(Data, row 1: a cell refers to a text that is missing' '<row><c t="s"><v>0</v></c></row>'
 damaged 'the workbook is damaged .* out of place' '<row><c r="ZZZZZZZZZZZZZZZZ1"/></row>'

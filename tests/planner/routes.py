@@ -7,6 +7,7 @@ collector give the other routes.  The collector needs PowerShell, so it is a run
 """
 
 import functools
+import itertools
 import re
 import subprocess
 import sys
@@ -27,6 +28,7 @@ class Cluster:
     trouble: str = ""  # Paused, Down, witness, Off or VmPaused
     subject: str = ""  # the host or VM that has the trouble
     appended: tuple = ()  # further lines of the scenario
+    listed: tuple = ()  # of (host or VM, state): what these lines make of them, in the words of a list
 
     def __str__(self):
         return f"{self.name} with {len(self.vms)} VMs, {self.trouble or 'healthy'} {self.subject}".strip()
@@ -92,12 +94,22 @@ def lists(cluster):
     words = {"Paused": "Maintenance", "Down": "Down", "Off": "Off", "VmPaused": "Paused"}
 
     def state(name, usual):
-        return words[cluster.trouble] if name == cluster.subject else usual
+        return words[cluster.trouble] if name == cluster.subject else dict(cluster.listed).get(name, usual)
 
     hosts = ["Name,MemoryCapacity,State", *(f"{host},{cluster.memory} GB,{state(host, 'Up')}" for host in cluster.hosts)]
     vms = ["Name,ComputerName,State,MemoryStartup,DynamicMemoryEnabled"]
     vms += [f"{vm},{host},{state(vm, 'Running')},{size} GB,False" for vm, host, size in cluster.vms]
     return (write(cluster, "vms.csv", vms), write(cluster, "hosts.csv", hosts), *(("--storage", "s2d") if cluster.pool else ()))
+
+
+@functools.cache
+def lists_with_roles(cluster):
+    """Hyper-V shows a VM whose role has failed as Off."""
+    machines, hosts = lists(cluster)
+    states = {"Running": "Online", "Paused": "Online", "Off": "Offline", "Saved": "Offline", "Failed": "Failed"}
+    roles = [f"{vm},{host},{states[dict(cluster.listed).get(vm, 'Running')]}" for vm, host, _ in cluster.vms]
+    shown = Path(machines).read_text().replace("Failed", "Off").splitlines()
+    return (write(cluster, "shown.csv", shown), hosts, write(cluster, "roles.csv", ["Name,OwnerNode,State", *roles]))
 
 
 def scenario_lines(cluster):
@@ -262,8 +274,44 @@ def advice_begins_with_repair(cluster, question):
         expect(named, cluster, question, "the advice does not begin with the repair")
 
 
+# --- each state of a role, on a host of each state ---
+
+
+def fail_resource(resource):
+    return (f'(Get-ClusterResource "{resource}").RestartAction = 0', f'fault resource "{resource}" fail')
+
+
+# The word of a list, and the lines of a scenario.  No list can say that a role has failed after its VM was turned off.
+ROLE_STATES = [
+    ("Running", ()),
+    ("Paused", ("Suspend-VM SQL",)),
+    ("Off", ("Stop-VM SQL -TurnOff",)),
+    ("Saved", ("Save-VM SQL",)),
+    ("Failed", fail_resource("Virtual Machine SQL")),
+    (None, ("Stop-VM SQL -TurnOff", *fail_resource("Virtual Machine Configuration SQL"))),
+]
+HOST_STATES = {"Up": "", "Maintenance": "Suspend-ClusterNode {} | Out-Null", "Down": "Stop-ClusterNode {} | Out-Null"}
+
+
+def role_states_agree():
+    """The cluster has room for any loss, so only a VM that is meant to run can make a verdict negative."""
+    roomy = Cluster("roomy", (*FOUR, "HV5"), (("A1", "HV1", 8), ("A2", "HV2", 8), ("SQL", "HV3", 16)))
+    for (word, lines), owner, other in itertools.product(ROLE_STATES, HOST_STATES, ("Up", "Down")):
+        hosts = (HOST_STATES[other].format("HV4"), *lines, "advance 5min", HOST_STATES[owner].format("HV3"), "advance 5min")
+        listed = (("SQL", word), ("HV3", owner), ("HV4", other))
+        cluster = replace(roomy, name=f"SQL {word} on a host that is {owner}, beside one that is {other}", appended=hosts, listed=listed)
+        routes = [collected] if WITH_COLLECTOR else [database, *((lists, lists_with_roles, imported) if word else ())]
+        for question in (LOSE,) if WITH_COLLECTOR else (LOSE, PATCH, SIZE):
+            code = ask(scenario, cluster, question).code
+            for route in routes:
+                expect(ask(route, cluster, question).code == code, cluster, question, f"the scenario gives {code}, and {route.__name__} does not")
+        if word is None or (other == "Down" and owner != "Down"):
+            expect(ask(scenario, cluster, LOSE).code == (word == "Failed"), cluster, LOSE, "is wrong about whether SQL is meant to run")
+
+
 def main():
     remedies = 0
+    role_states_agree()
     for cluster in (state for row in CLUSTERS for state in states(*row)):
         for question in (LOSE, PATCH) if WITH_COLLECTOR else QUESTIONS:
             routes_agree(cluster, question)

@@ -113,13 +113,18 @@ off='"state": "Offline"'
 collected 'File Share Witness' Online Up "$off"
 if ! "$wsfcsim" import file.json 2>&1 | grep -q 'built without'; then
   says 0 '^N\+1' file.json --lose each
-  for type in 'File Share Witness' 'Cloud Witness'; do
+  for type in 'File Share Witness' 'Cloud Witness' 'Physical Disk'; do
     collected "$type" Failed Up "$off"
     says 1 'ends quorum.*Caution: the witness has failed' file.json --lose each
     says 1 '^Before you buy anything, repair the witness' file.json --patch
   done
-  collected 'Physical Disk' Failed Up "$off"
-  says 0 "the witness 'Witness' had the state Failed, but counts as healthy" file.json --lose each
+  for state in Quarantined Isolated Joining Unknown; do
+    collected 'File Share Witness' Online $state "$off"
+    says 1 'HV2 is already down' file.json --lose each
+    says 1 'HV2 is already down' file.json --patch
+  done
+  collected 'File Share Witness' Online Repair "$off"
+  says 2 "nodes.1..state 'Repair': expected a state" file.json --lose each
   collected 'Physical Disk' Offline Up "$off"
   says 1 'for lack of quorum.*Caution: the witness is offline' file.json --patch
   collected 'Cloud Witness' Failed Down "$off"
@@ -129,6 +134,8 @@ if ! "$wsfcsim" import file.json 2>&1 | grep -q 'built without'; then
     says 1 '^web is not running while HV2 is down' file.json --mobility
     says 0 '^Inventory: 1 running VM with 8 GiB' file.json --size --host-memory 64GiB
   done
+  collected 'Cloud Witness' Online Down '"state": "Failed", "persistent": false'
+  says 0 '^Inventory: 0 running VMs|is off and not counted' file.json --year --trials 1
 fi
 
 # --- messages ---

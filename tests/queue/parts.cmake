@@ -87,6 +87,10 @@ part(released-stand-ins full ${for_pester}
   RUN sh tests/upgrading/released_stand_ins.sh ${quick} ${root} ${powershell} ${root}/build/released_stand_ins)
 part(story/pester release ${for_pester} RUN sh tests/story/pester_story.sh ${quick} ${root} ${powershell})
 part(whatif/collected-routes full COST 60 ${for_pester} RUN sh tests/planner/collected_routes.sh ${quick} ${root} ${powershell})
+foreach(first 0 100)
+  part(whatif/arrangements-${first} full COST 60 NEEDS quick RUN sh tests/serve/with_python.sh ${root}/build/arrangements-${first}
+    python3 ${root}/tests/planner/arrangements.py ${quick}/wsfcsim ${first} 100)
+endforeach()
 set(gaps_of_scripts ${for_pester} RUN sh tests/gaps/scripts.sh ${quick} ${root} ${powershell})
 part(gaps/scripts full COST 90 ${gaps_of_scripts} ${root}/build/gaps)
 part(gaps/scripts-alone release COST 500 ${gaps_of_scripts} ${root}/build/gaps-alone alone)

@@ -9,7 +9,6 @@
 static const struct unhealthy_state {
   const char *list, *noun, *member, *values;
 } unhealthy_states[] = {
-    {"nodes", "node", "state", "joining unknown isolated quarantined"},
     {"volumes", "volume", "state", "offline failed"},
     {"pools", "pool", "health", "warning unhealthy"},
     {"vms", "VM", "state", "runningcritical pausedcritical"},
@@ -23,12 +22,15 @@ static bool is_witness_resource(const struct inventory_copy *copy,
          copy_is(inventory_item(copy->file, "roles", role), "type", "Cluster");
 }
 
-/* No fault of the model takes only the disk of a witness away.  And the collector has read a
- * cluster that had quorum, so the copy must keep it. */
+/* No fault of the model takes only the disk of a witness away, so a share stands for it.  The
+ * collector has read a cluster that had quorum, so the copy must keep it. */
 static void copy_failed_witness(struct inventory_copy *copy, const struct inventory *witness) {
-  if ((copy_is(witness, "type", "File Share Witness") ||
-       copy_is(witness, "type", "Cloud Witness")) &&
-      quorum_outlives(world_cluster(copy->twin->world), QUORUM_WITNESS)) {
+  if (quorum_outlives(world_cluster(copy->twin->world), QUORUM_WITNESS)) {
+    if (!copy_is(witness, "type", "File Share Witness") &&
+        !copy_is(witness, "type", "Cloud Witness")) {
+      copy_note(copy, "a file share stands for the disk witness, which had failed");
+      (void)copy_line(copy, "Set-ClusterQuorum -FileShareWitness \\\\witness\\quorum");
+    }
     copy_note(copy, "the witness had failed, so no node reaches it in the scenario");
     (void)copy_line(copy, "fault witness * lost");
     (void)copy_line(copy, ESTATE_SETTLE);
@@ -75,7 +77,6 @@ void copy_stranded_roles(struct inventory_copy *copy) {
     if (inventory_number(vm->vm, "memoryAssigned") > 0 ||
         !inventory_is_stranded(copy->file, vm->role, vm->resource))
       continue;
-    (void)copy_line(copy, "(Get-ClusterResource %s).PersistentState = 1", PATTERN_OF(vm->resource));
     copy_failed_role(copy, vm);
   }
 }

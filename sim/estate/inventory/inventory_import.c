@@ -1,6 +1,9 @@
 #include "sim/estate/inventory/inventory_import.h"
+#include "sim/estate/failed_role.h"
+#include "sim/estate/host_state.h"
 #include "sim/estate/inventory/inventory_copy.h"
 #include "sim/estate/inventory/inventory_pool.h"
+#include "sim/estate/inventory/inventory_stranded.h"
 #include "sim/estate/inventory/inventory_unread.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/reading/cluster_reader.h"
@@ -47,14 +50,22 @@ static void copy_node_states(struct inventory_copy *copy) {
   FOR_EACH (node, copy, "nodes")
     copy_member(copy, node, "vote", CONTROL_OBJECT_NODE, "NodeWeight");
   stated_properties_write(&copy->stated);
-  FOR_EACH (node, copy, "nodes")
-    if (copy_is(node, "state", "Paused"))
+  FOR_EACH (node, copy, "nodes") {
+    const char *word = inventory_text(node, "state");
+    enum estate_host_state state = ESTATE_HOST_UP;
+    if (word[0] != '\0' && !host_state_of_word(word, &state))
+      copy_fail(copy, "nodes[%zu].state '%s': expected " HOST_STATE_EXPECTED, node_index, word);
+    else if (state == ESTATE_HOST_PAUSED)
       (void)copy_line(copy, "Suspend-ClusterNode -Name %s", NAME_OF(node));
+  }
   FOR_EACH (node, copy, "nodes")
-    if (copy_is(node, "state", "Down")) {
-      copy_note(copy, "%s was down, so it is stopped in the scenario",
-                inventory_text(node, "name"));
-      (void)copy_line(copy, "Stop-ClusterNode -Name %s", NAME_OF(node));
+    if (inventory_node_is_down(node)) {
+      copy_note(copy, "%s was %s, so it is stopped in the scenario", inventory_text(node, "name"),
+                copy_is(node, "state", "Down") ? "down" : inventory_text(node, "state"));
+      if (!copy_line(copy, "Stop-ClusterNode -Name %s", NAME_OF(node))) { /* it would end quorum */
+        copy_needed_line(copy, "fault host %s crash", NAME_OF(node));
+        (void)copy_line(copy, ESTATE_SETTLE);
+      }
     }
 }
 

@@ -1,6 +1,7 @@
 #include "sim/estate/inventory/inventory_pool.h"
 #include "model/storage/pool_drive.h"
 #include "model/storage/pool_volume.h"
+#include "sim/estate/inventory/inventory_stranded.h"
 #include "sim/estate/sizes.h"
 #include "sim/scenario/language/default_pool.h"
 #include <stdio.h>
@@ -95,7 +96,7 @@ void copy_drive_states(struct inventory_copy *copy) {
   if (!pool_exists(twin_of(copy)))
     return;
   FOR_EACH (node, copy, "nodes")
-    if (!copy_is(node, "state", "Down"))
+    if (!inventory_node_is_down(node))
       copy_drive_states_of(copy, node);
   FOR_EACH (disk, copy, "virtualDisks")
     if (inventory_has(disk, "health") && !copy_is(disk, "health", "Healthy")) {

@@ -4,6 +4,7 @@
 #include "model/machines/guest_boot.h"
 #include "model/machines/virtual_machine.h"
 #include "model/state/node_set.h"
+#include "sim/scenario/language/meant_to_run.h"
 #include "sim/text/characters.h"
 #include <stdio.h>
 #include <string.h>
@@ -58,8 +59,13 @@ static bool has_down_node(const struct cluster *cluster) {
 
 bool capacity_vm_is_stranded(const struct cluster *cluster, uint32_t vm) {
   const struct vm *machine = cluster_vm(cluster, vm);
-  return takes_no_memory(machine) && fails_over(cluster, machine) && guest_is_wanted(cluster, vm) &&
-         has_down_node(cluster);
+  if (!takes_no_memory(machine) || machine->group == CLUSTER_NONE)
+    return false;
+  const struct role_facts role = {.is_clustered = true,
+                                  .has_no_auto_start = !fails_over(cluster, machine),
+                                  .persistence = guest_is_wanted(cluster, vm) ? ROLE_KEPT_ONLINE
+                                                                              : ROLE_KEPT_OFFLINE};
+  return vm_is_meant_to_run(role) && has_down_node(cluster);
 }
 
 bool capacity_vm_is_off(const struct cluster *cluster, uint32_t vm) {

@@ -1,0 +1,111 @@
+/* Checks that the rows of hosts are nodes.  A footer such as "Free, 184", a spare in the store room
+ * or a backup server would otherwise take the VMs of a host that fails. */
+#include "sim/estate/host_names.h"
+#include "sim/estate/host_rows.h"
+#include "sim/estate/machine_rows.h"
+#include "sim/estate/name_set.h"
+#include <string.h>
+
+enum evidence {
+  EVIDENCE_NONE,
+  EVIDENCE_OF_HOST, /* it has a VM */
+  EVIDENCE_OF_NODE  /* it has a clustered VM, a role, a state or a cluster */
+};
+
+struct hosts_in_use {
+  struct name_set with_machine, with_role;
+};
+
+static void add_host_of(const struct estate_row *row, struct name_set *set) {
+  char host[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_HOST, host);
+  name_set_add_host(set, host);
+}
+
+static bool find_hosts_in_use(struct estate_reading *reading, struct hosts_in_use *used) {
+  for (const struct listed_machine *listed = reading->machines;
+       listed < reading->machines + reading->machine_count; listed++) {
+    bool is_clustered =
+        listed->built == NAME_INDEX_NONE || reading->estate->machines[listed->built].clustered;
+    add_host_of(&listed->host_row, is_clustered ? &used->with_role : &used->with_machine);
+  }
+  for (struct estate_row row = {.reading = reading}; estate_next_row(&row, ROWS_GROUPS);)
+    add_host_of(&row, &used->with_role);
+  return name_set_finish(&used->with_machine) && name_set_finish(&used->with_role);
+}
+
+static enum evidence evidence_of(const struct estate *estate, const struct listed_host *listed,
+                                 const struct hosts_in_use *used) {
+  size_t index = estate_find_host(estate, listed->host.listed);
+  const char *alias = index == NAME_INDEX_NONE ? "" : estate->hosts[index].used_as;
+  if (listed->is_member || name_set_has_host(&used->with_role, listed->host.listed) ||
+      name_set_has_host(&used->with_role, alias))
+    return EVIDENCE_OF_NODE;
+  return listed->row.source->columns.rows != ROWS_HOSTS ||
+                 name_set_has_host(&used->with_machine, listed->host.listed) ||
+                 name_set_has_host(&used->with_machine, alias)
+             ? EVIDENCE_OF_HOST
+             : EVIDENCE_NONE;
+}
+
+/* HV4 and HV1, or esx-north and esx-south. */
+static bool are_named_alike(const char *a, const char *b) {
+  enum { ALIKE_MIN = 3 };
+  size_t same = 0;
+  while (a[same] != '\0' && text_lower(a[same]) == text_lower(b[same]))
+    same++;
+  bool are_numbered = strspn(a + same, "0123456789") > 0 && strspn(b + same, "0123456789") > 0;
+  return same >= ALIKE_MIN || are_numbered || (strlen(a) == 1 && strlen(b) == 1);
+}
+
+/* Without any working host, as in a list of new ones, a row is compared with all others. */
+static bool resembles_a_host(const struct estate_reading *reading, const struct listed_host *listed,
+                             const struct hosts_in_use *used, bool has_working) {
+  bool is_figure = cell_mentions(WORD_FIGURE, listed->host.listed, " (:/,");
+  for (const struct listed_host *other = reading->hosts;
+       other < reading->hosts + reading->host_count; other++)
+    if (other != listed &&
+        ((!is_figure && facts_sizes_agree(listed->host.memory, other->host.memory)) ||
+         are_named_alike(listed->host.name, other->host.name)) &&
+        (!has_working || evidence_of(reading->estate, other, used) != EVIDENCE_NONE))
+      return true;
+  return false;
+}
+
+static void check_rows(struct estate_reading *reading, const struct hosts_in_use *used) {
+  const struct listed_host *hosts = reading->hosts, *end = hosts + reading->host_count;
+  struct string_list doubted = {0};
+  bool has_working = false, has_pattern = false;
+  for (const struct listed_host *listed = hosts; listed < end && !has_working; listed++)
+    has_working = evidence_of(reading->estate, listed, used) != EVIDENCE_NONE;
+  for (const struct listed_host *listed = hosts; listed < end && !has_working && !has_pattern;
+       listed++)
+    has_pattern = resembles_a_host(reading, listed, used, false);
+  for (const struct listed_host *listed = hosts; listed < end && (has_working || has_pattern);
+       listed++) {
+    enum evidence evidence = evidence_of(reading->estate, listed, used);
+    if (evidence == EVIDENCE_OF_NODE)
+      continue;
+    bool resembles =
+        evidence == EVIDENCE_OF_HOST || resembles_a_host(reading, listed, used, has_working);
+    if (!resembles && listed->host.processors == ESTATE_UNSAID)
+      (void)estate_wrong(&listed->row, FIELD_NAME,
+                         "expected a host, but the row has no VM, state or processors, and is "
+                         "unlike the hosts in its name and size; remove it, or give it a State");
+    else if (has_working || !resembles)
+      string_list_add(&doubted, listed->host.name);
+  }
+  if (!reading->estate->options->vms_only)
+    estate_guess_about_names(reading->estate, GUESSED_NO_NODE, &doubted);
+  string_list_free(&doubted);
+}
+
+bool estate_check_nodes(struct estate_reading *reading) {
+  struct hosts_in_use used = {0};
+  bool ok = find_hosts_in_use(reading, &used);
+  if (ok)
+    check_rows(reading, &used);
+  name_set_free(&used.with_machine);
+  name_set_free(&used.with_role);
+  return ok || estate_fail(reading->estate, "out of memory");
+}

@@ -1,0 +1,162 @@
+/* Looks through the columns, remarks and sheets that are not read, for what calls a host down. */
+#include "sim/estate/estate_rows.h"
+#include "sim/estate/given_meanings.h"
+#include "sim/estate/host_state.h"
+#include "sim/estate/table_signs.h"
+#include "sim/tables/header.h"
+#include <stdio.h>
+#include <string.h>
+
+#define BETWEEN_WORDS " \t\r\n,;:!?()[]/\"'"
+
+struct trouble_search {
+  struct estate_reading *reading;
+  const struct estate_source *source;
+  bool is_doubted[NODES_MAX];
+};
+
+/* Headers are as for header_contains(). */
+static bool calls_down(const char *header, const char *cell) {
+  enum estate_host_state state = ESTATE_HOST_UP;
+  uint64_t flag = 0;
+  if (cell_word_find(WORD_BOOLEAN, cell, &flag) &&
+      header_contains(header, flag == 0 ? "online reachable respond inservice ^available$ "
+                                          "^isavailable availableforplacement healthy ^enabled$ "
+                                          "^running$ ^isrunning working operational ^alive ^ok$"
+                                        : "offline ^down isdown broken failed ^faulty ^defe "
+                                          "inmaintenance maintenancemode drained decommission "
+                                          "retired"))
+    return true;
+  if (cell_is_missing(cell) || cell[strspn(cell, "-0123456789")] == '\0')
+    return false;
+  return cell_mentions(WORD_TROUBLE, cell, BETWEEN_WORDS ".") ||
+         header_contains(cell, "notresponding poweredoff switchedoff turnedoff outofservice") ||
+         (header_contains(header, "state$ status$ health condition zustand") &&
+          host_state_of_word(cell, &state) && state != ESTATE_HOST_UP);
+}
+
+/* Returns the first host that is a word of the text, or NAME_INDEX_NONE. */
+static size_t host_in_text(const struct estate *estate, const char *text) {
+  size_t host = NAME_INDEX_NONE;
+  while (host == NAME_INDEX_NONE && *text != '\0') {
+    char word[PLANNER_VALUE_ROOM];
+    size_t length = strcspn(text, BETWEEN_WORDS);
+    (void)snprintf(word, sizeof word, "%.*s", (int)length, text);
+    host = length == 0 ? NAME_INDEX_NONE : estate_find_host(estate, word);
+    text += length + (text[length] != '\0');
+  }
+  return host;
+}
+
+static size_t host_in_cell(const struct trouble_search *search, size_t row, size_t column) {
+  char cell[PLANNER_VALUE_ROOM] = "";
+  if (column != COLUMN_NONE)
+    planner_file_value(search->source->file, row, column, cell);
+  return host_in_text(search->reading->estate, cell);
+}
+
+/* The host that a row is about, or NAME_INDEX_NONE.  A volume that is offline has an owner, but
+ * says nothing about it. */
+static size_t host_of_row(const struct trouble_search *search, size_t row, const char *header) {
+  const struct estate_source *source = search->source;
+  size_t host = NAME_INDEX_NONE;
+  if (source->use == TABLE_OF_OTHERS || source->columns.rows == ROWS_HOSTS)
+    return host_in_cell(search, row, source->columns.field[FIELD_NAME].column);
+  if (source->use == TABLE_READ)
+    return header_contains(header, "host node")
+               ? host_in_cell(search, row, source->columns.field[FIELD_HOST].column)
+               : NAME_INDEX_NONE;
+  for (size_t column = 0; column < source->file->column_count && host == NAME_INDEX_NONE; column++)
+    host = host_in_cell(search, row, column);
+  return host;
+}
+
+/* `header` is NULL for a remark. */
+static void doubt_host(struct trouble_search *search, size_t host, const char *header) {
+  struct estate *estate = search->reading->estate;
+  const struct planner_file *file = search->source->file;
+  if (host == NAME_INDEX_NONE || search->is_doubted[host] ||
+      estate->hosts[host].state != ESTATE_HOST_UP)
+    return;
+  search->is_doubted[host] = true;
+  const char *name = estate->hosts[host].listed;
+  if (search->source->use != TABLE_READ)
+    estate_guess_about(estate, GUESSED_UNREAD_STATE, "%s calls %s", file->path, name);
+  else if (header != NULL)
+    estate_guess_about(estate, GUESSED_UNREAD_STATE, "the column '%s' calls %s", header, name);
+  else
+    estate_guess_about(estate, GUESSED_UNREAD_STATE, "a remark in %s calls %s", file->path, name);
+}
+
+static void search_column(struct trouble_search *search, size_t column) {
+  const struct estate_source *source = search->source;
+  const struct estate *estate = search->reading->estate;
+  const char *header = source->file->format->column(source->file, column);
+  if (source->use != TABLE_READ && calls_down("", header)) /* the first line of free text */
+    doubt_host(search, host_in_text(estate, header), NULL);
+  for (size_t row = 0; row < source->file->row_count; row++) {
+    char cell[PLANNER_VALUE_ROOM];
+    planner_file_value(source->file, row, column, cell);
+    if (source->skipped[row] || !calls_down(header, cell))
+      continue;
+    doubt_host(search, host_in_text(estate, cell), header);
+    doubt_host(search, host_of_row(search, row, header), header);
+  }
+}
+
+static void search_remarks(struct trouble_search *search) {
+  const struct estate_source *source = search->source;
+  for (struct estate_row row = {search->reading, source, 0}; row.index < source->file->row_count;
+       row.index++) {
+    char remark[PLANNER_VALUE_ROOM] = "";
+    if (source->skipped[row.index])
+      estate_field(&row, FIELD_NAME, remark);
+    if (strchr(remark, ' ') != NULL && calls_down("", remark))
+      doubt_host(search, host_in_text(search->reading->estate, remark), NULL);
+  }
+}
+
+/* Lists of VMs are long and wide, and most of their columns are about the VM. */
+static bool is_searched(const struct estate_source *source, size_t column) {
+  const char *header = source->file->format->column(source->file, column);
+  if (source->use != TABLE_READ)
+    return true;
+  return estate_field_in(source, column) == FIELD_NONE &&
+         !given_meaning_exists(source->file, column) &&
+         (source->columns.rows == ROWS_HOSTS ||
+          header_contains(header, "host node " HEADERS_OF_NOTES));
+}
+
+/* A measured use is no size of a VM or host. */
+static void doubt_unread_sizes(struct estate *estate, const struct planner_file *file) {
+  for (size_t column = 0; column < file->column_count && file->row_count > 0; column++) {
+    const char *header = file->format->column(file, column);
+    char cell[PLANNER_VALUE_ROOM];
+    if (!table_header_suggests_memory(header) ||
+        header_contains(header, "% percent usage used util peak average avg cost price"))
+      continue;
+    for (size_t row = 0; row < file->row_count; row++) {
+      planner_file_value(file, row, column, cell);
+      if (strspn(cell, "123456789") == 0)
+        continue;
+      estate_guess_about(estate, GUESSED_UNREAD_SIZES, "%s", file->path);
+      return;
+    }
+  }
+}
+
+void estate_doubt_unread_trouble(struct estate_reading *reading) {
+  struct trouble_search search = {.reading = reading};
+  for (search.source = reading->sources;
+       search.source < reading->sources + reading->estate->file_count; search.source++) {
+    if (search.source->use == TABLE_UNKNOWN)
+      doubt_unread_sizes(reading->estate, search.source->file);
+    if (search.source->use == TABLE_UNSEEN || reading->estate->options->vms_only)
+      continue;
+    for (size_t column = 0; column < search.source->file->column_count; column++)
+      if (is_searched(search.source, column))
+        search_column(&search, column);
+    if (search.source->use == TABLE_READ)
+      search_remarks(&search);
+  }
+}

@@ -1,0 +1,147 @@
+#!/bin/sh
+# No table, row or column gives a false all-clear.  tests/planner/arrangements.py does the same with random clusters.
+# Usage: inventory_conflicts.sh WSFCSIM ROOT WORK
+set -u
+# shellcheck source=tests/estate/inventory_checks.sh
+. "$2/tests/estate/inventory_checks.sh"
+needs rvtools.xlsx
+cp "$root"/tests/vectors/inventories/* .
+
+# says CODE PATTERN FILE...
+says() {
+  code=$1 pattern=$2
+  shift 2
+  expect "$code" "$pattern" "$wsfcsim" whatif "$@" --lose each --check --no-guesses
+}
+lacks_memory='^Not N\+1: losing HV1 leaves SQL01 without memory'
+healthy='^N\+1: [^:]*Caution: (the VMs run on VMware[^;]*; )?the files allow only memory to be checked\.$'
+
+# --- a name and an owner do not make a list of roles ---
+says 1 "$lacks_memory" vms.csv hosts.csv volumes.csv
+says 1 '^volumes.csv: ignored, because it lists neither' vms.csv hosts.csv volumes.csv
+table named.csv Name,OwnerNode 'Cluster Disk 1,HV1' APP01,HV2
+says 1 "$lacks_memory" vms.csv hosts.csv named.csv
+says 0 'SQL01, WEB01 and 1 more are not in the list of roles' vms.csv hosts.csv named.csv --table named.csv=roles
+says 1 "$lacks_memory" vms-clustered.csv hosts.csv roles-renamed.csv
+says 0 'Caution: SQL01 is not in the list of roles' vms.csv hosts.csv roles-renamed.csv
+table further.csv VM,Volume,Size DB02,Data,64
+says 2 'further.csv: expected a name column' vms.csv hosts.csv further.csv
+printf '%%PDF-1.7\n\342\343\317\323\n' >offer.pdf
+says 2 'offer.pdf: a PDF cannot be read.*--table offer.pdf=nothing' vms.csv hosts.csv offer.pdf
+says 1 "$lacks_memory" vms.csv hosts.csv offer.pdf --table offer.pdf=nothing
+
+# --- something must show that a row is a node ---
+says 2 "hosts-footer.csv:6: Host 'Used': expected a host" vms.csv hosts-footer.csv
+says 2 "hosts-footer.csv:7: Host 'Free': expected a host" vms.csv hosts-footer.csv
+expect 2 "Host 'Used'" "$wsfcsim" whatif vms.csv hosts-footer.csv --size
+{ cat hosts.csv && echo Free,128; } >free.csv
+says 2 "Host 'Free'" vms.csv free.csv
+table hostless.csv VM,MemoryGB A,8
+says 2 "Host 'Used'" hostless.csv hosts-footer.csv
+says 0 'Caution: nothing shows that HV4 is in the cluster' vms.csv hosts-spare.csv
+{ cat vms-clustered.csv && echo BACKUP,HV4,Running,4,False; } >standalone.csv
+says 0 'nothing shows that HV4 is in the cluster' standalone.csv hosts-spare.csv
+table planets.csv Host,MemoryGB mars,64 venus,64
+table on-mars.csv VM,Host,MemoryGB A,mars,4
+says 0 'nothing shows that venus is' on-mars.csv planets.csv
+says 2 'for VMs, use --column Hostname=name' vms-hostname.csv hosts.csv
+says 1 "$lacks_memory" vms-hostname.csv hosts.csv --column Hostname=name
+table guests.csv Hostname,VMHost,State,MemoryGB DB02,HV1,Running,128
+says 2 'for VMs, use --column Hostname=name' vms.csv guests.csv hosts.csv
+
+# --- two sources that disagree ---
+says 2 "vms-old.csv:2: RAM \(GB\) '48' and vms.csv:2: RAM \(GB\) '72' disagree about SQL01" vms-old.csv vms.csv hosts.csv
+says 2 "hidden-sheet.xlsx\[VMs 2025\]:2: .* and hidden-sheet.xlsx\[VMs\]:2: " hidden-sheet.xlsx
+says 1 "$lacks_memory" hidden-sheet.xlsx --table 'VMs 2025=nothing'
+says 2 "RAM \(GB\) '256' and .*RAM \(GB\) '128' disagree about HV1.*'hosts-two-sizes.csv:#2=nothing'" vms.csv hosts-two-sizes.csv
+says 1 "$lacks_memory" vms.csv hosts-two-sizes.csv --column 'hosts-two-sizes.csv:#2=nothing'
+while read -r header row; do
+  table other.csv "$header" "$row"
+  says 2 'other.csv:2: .* disagree about (SQL01|HV1)' other.csv vms-clustered.csv hosts.csv
+  says 2 'other.csv:2: .* disagree about (SQL01|HV1)' vms-clustered.csv hosts.csv other.csv
+done <<END
+VM,MemoryAssignedMB SQL01,49152
+VM,MemoryStartupGB,MemoryAssignedGB SQL01,48,48
+VM,Host,MemoryGB SQL01,HV2,72
+VM,MemoryGB,Memory SQL01,72,48GB
+VM,MemoryGB,State,PowerState SQL01,72,Off,Running
+VM,MemoryGB,HighlyAvailable SQL01,72,no
+VM,Host,MemoryGB,HostMemoryGB SQL01,HV1,72,256
+Name,OwnerNode,State SQL01,HV1,Offline
+Host,MemoryGB HV1,129
+END
+table roles.csv Name,OwnerNode,GroupType BACKUP,HV4,VirtualMachine
+says 2 "IsClustered 'False' and roles.csv:2" standalone.csv hosts-spare.csv roles.csv
+table east.csv Host,MemoryGB,Site HV1,128,East
+table west.csv Host,MemoryGB,Site HV1,128,West
+says 2 'disagree about HV1' vms.csv hosts.csv east.csv west.csv
+
+# Sources that agree complete each other, in any order.  Rounding is no disagreement.
+table exact.csv Name,MemoryCapacity HV1,137300000000 HV2,137438953472
+table sizes.csv VM,MemoryMB,MemoryGB,vCPU SQL01,73728,72,8 APP01,32768,32,2
+says 1 "$lacks_memory" sizes.csv exact.csv vms.csv hosts.csv
+imports 'HV1 130939MiB; HV2 128GiB; HV3 128GiB; SQL01 on HV1 72GiB processors=8; APP01 on HV2 32GiB processors=2; APP02 on HV2 32GiB; WEB01 on HV3 32GiB; WEB02 on HV3 32GiB' \
+  hosts.csv vms.csv sizes.csv exact.csv
+
+# Two hosts that were exported apart can each have a VM of one name.  The role is that of its owner's.
+table first.csv VM,Host,State,MemoryGB DC,HV1,Off,4
+table second.csv VM,Host,State,MemoryGB DC,HV2,Running,8
+table role.csv Name,OwnerNode,State DC,HV2,Online
+imports 'HV1 128GiB; HV2 128GiB; HV3 128GiB; "DC (2)" on HV1 4GiB off; DC on HV2 8GiB' first.csv second.csv hosts.csv role.csv
+shows 'Role -VMName DC$'
+
+# --- a host in trouble: the VMs need HV3 ---
+third() { table third.csv "Host,MemoryGB,$1" "HV1,128,$2" "HV2,128,$2" "HV3,128,$3"; }
+says 0 "$healthy" three-vms.csv hosts.csv
+says 1 'HV3 is already down' one-table.csv
+says 1 'HV3 is paused' three-vms.csv hosts-two-states.csv
+says 1 'HV3 is already down' unread-sheet.xlsx
+table nodes.csv Name,State,NodeWeight HV1,Up,1 HV2,Up,1 HV3,Paused,1
+says 1 'HV3 is paused' three-vms.csv hosts.csv nodes.csv
+while read -r header up trouble; do
+  third "$header" "$up" "$up"
+  says 0 "$healthy" three-vms.csv third.csv
+  third "$header" "$up" "$trouble"
+  says 1 'HV3 is (already down|paused)' three-vms.csv third.csv
+done <<END
+State Up Quarantined
+State Up Isolated
+State Up Joining
+State Up Unknown
+Status Up Paused (Drain failed)
+Status green gray
+OverallState OK Pending
+Online True False
+Online yes Offline
+Offline no yes
+State,StatusInformation Up,Normal Up,Quarantined
+ConnectionState,PowerState Connected,PoweredOn Maintenance,PoweredOn
+END
+for trouble in State,Repair State,Ready Online,✗ Maintenance,soon; do
+  third "${trouble%,*}" '' "${trouble#*,}"
+  says 2 "third.csv:4: ${trouble%,*} '${trouble#*,}': expected .*--column third.csv:${trouble%,*}=nothing" three-vms.csv third.csv
+done
+third Status Normal Alert
+says 0 'HV3 has an alarm, but counts as healthy' three-vms.csv third.csv
+third Online x ''
+says 0 '1 host without a state counted as up' three-vms.csv third.csv
+third Status '' Up
+says 0 '2 hosts without a state' three-vms.csv third.csv
+
+# What is not read.
+for column in 'Ticket,,PSU replaced; still down' 'Lifecycle state,Active,Stopped' 'Answers (online?),yes,no'; do
+  rest=${column#*,}
+  third "${column%%,*}" "${rest%,*}" "${rest#*,}"
+  says 0 "Caution: the column '.*' calls HV3 down or in maintenance" three-vms.csv third.csv
+  says 0 "$healthy" three-vms.csv third.csv --column "${column%%,*}=nothing"
+done
+{ cat hosts.csv && echo 'HV3 is down until Monday,'; } >remark.csv
+says 0 'Caution: a remark in remark.csv calls HV3 down' three-vms.csv remark.csv
+says 0 'Caution: notes.xlsx\[Notes\] calls HV3 down' notes.xlsx
+says 0 'Caution: unread-sizes.xlsx\[Neu\] is not read, although it seems to list memory' unread-sizes.xlsx
+
+# --- a ranking is no priority ---
+says 1 "$lacks_memory" vms-ranked.csv hosts.csv
+table merged.csv VM,Host,MemoryGB A,HV1,4 B,,4
+says 2 'merged.csv:3: .*merged cells' merged.csv hosts.csv
+[ "$bad" = 0 ]
