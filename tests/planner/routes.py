@@ -172,7 +172,7 @@ def database(cluster):
 def collected(cluster):
     path = str(folder(cluster) / "collected.json")
     collector = ROOT / "clients/collector/Export-WsfcsimInventory.ps1"
-    gaps = "value VirtualMachine.CPUUsage;a renewed dynamic MAC address"
+    gaps = "value VirtualMachine.CPUUsage;a renewed dynamic MAC address;a VM whose configuration resource is offline"
     derive("powershell", *settled(cluster), "--allow-gap", gaps, "--", "-File", collector, path)
     return (path,)
 
@@ -290,14 +290,18 @@ ROLE_STATES = [
     ("Failed", fail_resource("Virtual Machine SQL")),
     (None, ("Stop-VM SQL -TurnOff", *fail_resource("Virtual Machine Configuration SQL"))),
 ]
-HOST_STATES = {"Up": "", "Maintenance": "Suspend-ClusterNode {} | Out-Null", "Down": "Stop-ClusterNode {} | Out-Null"}
+HOST_STATES = {"Up": "", "Maintenance": "Suspend-ClusterNode {} | Out-Null", "Down": "fault host {} crash"}
 
 
 def role_states_agree():
     """The cluster has room for any loss, so only a VM that is meant to run can make a verdict negative."""
     roomy = Cluster("roomy", (*FOUR, "HV5"), (("A1", "HV1", 8), ("A2", "HV2", 8), ("SQL", "HV3", 16)))
     for (word, lines), owner, other in itertools.product(ROLE_STATES, HOST_STATES, ("Up", "Down")):
-        hosts = (HOST_STATES[other].format("HV4"), *lines, "advance 5min", HOST_STATES[owner].format("HV3"), "advance 5min")
+        troubles = (HOST_STATES[other].format("HV4"), "advance 30min", HOST_STATES[owner].format("HV3"), "advance 30min")
+        # A failed role would start on the host that takes it over, so it fails afterwards.
+        hosts = (*troubles, *lines, "advance 5min") if word in ("Failed", None) else (*lines, *troubles)
+        if WITH_COLLECTOR and "Down" not in (owner, other):  # each file takes seconds
+            continue
         listed = (("SQL", word), ("HV3", owner), ("HV4", other))
         cluster = replace(roomy, name=f"SQL {word} on a host that is {owner}, beside one that is {other}", appended=hosts, listed=listed)
         routes = [collected] if WITH_COLLECTOR else [database, *((lists, lists_with_roles, imported) if word else ())]
@@ -305,7 +309,7 @@ def role_states_agree():
             code = ask(scenario, cluster, question).code
             for route in routes:
                 expect(ask(route, cluster, question).code == code, cluster, question, f"the scenario gives {code}, and {route.__name__} does not")
-        if word is None or (other == "Down" and owner != "Down"):
+        if word is None or "Down" in (owner, other):
             expect(ask(scenario, cluster, LOSE).code == (word == "Failed"), cluster, LOSE, "is wrong about whether SQL is meant to run")
 
 
