@@ -5,16 +5,70 @@
 
 /* --- what to do --- */
 
+static bool is_detail(const char *line) {
+  return line != NULL && (line[0] == '\t' || line[0] == ' ');
+}
+
+/* Adds the details that follow `order` in the action.  Several questions can have the same remedy,
+ * but a command must run only once, so those that `earlier` has are left out. */
+static void add_details(const struct string_list *action, const char *order,
+                        const struct string_list *earlier, struct string_list *lines) {
+  const char *first = string_list_next(action, order);
+  size_t repeated = 0;
+  bool has_news = false;
+  for (const char *line = first; is_detail(line); line = string_list_next(action, line))
+    has_news = has_news || !wording_list_has(earlier, line);
+  if (is_detail(first) && !has_news)
+    string_list_add(lines, " The steps for that are listed above.");
+  for (const char *line = first; has_news && is_detail(line);
+       line = string_list_next(action, line)) {
+    const char *next = string_list_next(action, line);
+    if (line[0] == '\t' && wording_list_has(earlier, line))
+      repeated++;
+    else
+      string_list_add(lines, line);
+    if (repeated > 0 && (next == NULL || next[0] != '\t')) {
+      verdict_add(lines, " That also needs %zu of the commands further above.", repeated);
+      repeated = 0;
+    }
+  }
+}
+
 /* Begins with `before`, or else with a capital letter. */
 static void add_action(const struct string_list *action, const char *before,
-                       struct string_list *lines) {
-  for (const char *line = NULL; (line = string_list_next(action, line)) != NULL;)
-    if (line[0] == '\t' || line[0] == ' ')
-      string_list_add(lines, line);
-    else if (before[0] == '\0')
+                       const struct string_list *earlier, struct string_list *lines) {
+  for (const char *line = NULL; (line = string_list_next(action, line)) != NULL;) {
+    if (is_detail(line))
+      continue;
+    if (before[0] == '\0')
       verdict_add(lines, "%c%s.", line[0] - 'a' + 'A', line + 1);
     else
       verdict_add(lines, "%s%s.", before, line);
+    add_details(action, line, earlier, lines);
+  }
+}
+
+/* The actions of each question, with their alternatives. */
+static void add_remedies(const struct cluster_report *report, struct string_list *lines) {
+  struct text before = {0};
+  struct string_list earlier = {0}; /* the lines of the questions above */
+  bool has_alternative = false;
+  for (size_t i = 0; i < QUESTION_COUNT; i++) {
+    const struct string_list *actions = report->answers[i].verdict.actions;
+    text_clear(&earlier.items);
+    text_add_n(&earlier.items, text_get(&lines->items), lines->items.used);
+    has_alternative = has_alternative && question_rows[i].purpose == NULL;
+    for (size_t kind = ACTION_COMMANDS; kind < ACTION_KINDS; kind++) {
+      text_clear(&before);
+      if (!has_alternative && question_rows[i].purpose != NULL)
+        text_format(&before, "%s, ", question_rows[i].purpose);
+      add_action(&actions[kind], has_alternative ? "Or " : text_get(&before), &earlier, lines);
+      has_alternative = has_alternative || actions[kind].items.used > 0;
+    }
+    add_action(&actions[ACTION_FIRST], has_alternative ? "Also " : "", &earlier, lines);
+  }
+  string_list_free(&earlier);
+  text_free(&before);
 }
 
 static const char *say_nothing(const struct cluster_report *report, bool is_busy,
@@ -78,30 +132,16 @@ static bool say_processor_load(const struct report_answer *answer, struct string
 }
 
 void cluster_report_actions(const struct cluster_report *report, struct string_list *lines) {
-  struct text before = {0};
-  bool has_alternative = false;
   const struct report_answer *lose = &report->answers[QUESTION_LOSE];
   for (size_t i = 0; i < QUESTION_COUNT && lines->items.used == 0; i++)
-    add_action(&report->answers[i].verdict.actions[ACTION_REPAIR], "", lines);
+    add_action(&report->answers[i].verdict.actions[ACTION_REPAIR], "", &(struct string_list){0},
+               lines);
   size_t repairs = lines->items.used;
   bool is_busy = !lose->verdict.negative && say_processor_load(lose, lines);
   if (!is_busy)
     say_that_vms_fit(report, lines);
   size_t introduction = lines->items.used;
-  for (size_t i = 0; i < QUESTION_COUNT; i++) {
-    const struct string_list *actions = report->answers[i].verdict.actions;
-    bool has_first = actions[ACTION_FIRST].items.used > 0;
-    has_alternative = has_alternative && question_rows[i].purpose == NULL;
-    for (size_t kind = ACTION_COMMANDS; kind < ACTION_KINDS; kind++) {
-      text_clear(&before);
-      if (!has_alternative && question_rows[i].purpose != NULL)
-        text_format(&before, "%s, ", question_rows[i].purpose);
-      add_action(&actions[kind], has_alternative ? "Or " : text_get(&before), lines);
-      has_alternative = has_alternative || actions[kind].items.used > 0;
-    }
-    if (has_first)
-      add_action(&actions[ACTION_FIRST], has_alternative ? "Also " : "", lines);
-  }
+  add_remedies(report, lines);
   if (lines->items.used > repairs && report->answers[QUESTION_HEADROOM].verdict.negative &&
       !report->answers[QUESTION_LOSE].verdict.negative)
     string_list_add(lines, " That leaves no headroom, so plan for growth if you expect any.");
@@ -117,7 +157,6 @@ void cluster_report_actions(const struct cluster_report *report, struct string_l
     string_list_add(lines, conversion_settings);
   if (report->hypervisor != NULL && report->hosts > 0 && strcmp(report->hypervisor, "VMware") == 0)
     string_list_add(lines, vmware_storage);
-  text_free(&before);
 }
 
 void cluster_report_assumptions(const struct cluster_report *report, struct string_list *rows) {
