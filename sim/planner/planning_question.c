@@ -128,11 +128,7 @@ static bool find_verdict(struct planning *planning, uint64_t seed, bool (*stop)(
               text_get(&planning->cluster->settings));
   bool ok = study_take("the question", &text, &planning->study, error, sizeof error);
   planning->study.built = planning->cluster->world;
-  text_clear(&text);
-  question_write_preparation(
-      &(struct question){.performance_stated = planning->cluster->question.performance_stated},
-      planning->cluster->world, &text);
-  ok = ok ? inquiry_open(inquiry, &planning->study, text_get(&text), starts_off_vms, stop,
+  ok = ok ? inquiry_open(inquiry, &planning->study, QUESTION_PREPARATION, starts_off_vms, stop,
                          &planning->verdict)
           : sandbox_fail(&inquiry->sandbox, error);
   inquiry->sandbox.seed = seed;

@@ -6,7 +6,6 @@
 #include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/language/saved_lines.h"
-#include "sim/scenario/language/words.h"
 #include "sim/whatif/arm_world.h"
 #include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/changes.h"
@@ -220,16 +219,6 @@ static bool is_study(const struct text *text) {
   return is;
 }
 
-/* A database is a running cluster, whose option is what Get-VMHost shows. */
-static bool states_performance(const struct study *layout) {
-  struct words words;
-  for (size_t i = 0; i < layout->file.count; i++)
-    if (strstr(layout->file.commands[i].text, "performance=") != NULL &&
-        words_begin(layout->file.commands[i].text, "migration", &words))
-      return true;
-  return layout->database != NULL;
-}
-
 static void note_included_release(struct question_cluster *cluster, const struct study *layout) {
   struct text note = {0};
   if (other_release_note_of_file(&layout->file, &note))
@@ -264,7 +253,6 @@ static bool build(struct question_cluster *cluster) {
       study_take("the question", &probe, &layout, error, sizeof error) &&
       arm_world_common_checked(&layout, &cluster->world,
                                &(struct trial_problems){.set_up = &report}, error, sizeof error);
-  cluster->question.performance_stated = ok && states_performance(&layout);
   if (ok && !cluster->is_inventory)
     take_imported_cautions(cluster, &layout);
   note_included_release(cluster, &layout);
@@ -385,9 +373,7 @@ bool question_cluster_change(struct question_cluster *cluster, struct world *bas
   struct world *changed = NULL;
   if (capacity_nodes(world_cluster(base)) == 0)
     return fail(cluster, "there is no cluster: expected New-Cluster");
-  question_write_preparation(
-      &(struct question){.performance_stated = cluster->question.performance_stated}, base,
-      &inquiry.preparation);
+  text_add(&inquiry.preparation, QUESTION_PREPARATION);
   if (sandbox_open(&inquiry.sandbox, base, stop)) {
     inquiry.sandbox.seed = seed;
     changed = planning_change(&inquiry, request, &cluster->commands, &cluster->omits);

@@ -129,7 +129,6 @@ static bool simulate(const struct turn *turn, const struct short_question *asked
   struct findings findings = {0};
   struct verdict verdict = {.of_all = true, .without_remedy = cluster->omits};
   char error[SANDBOX_ERROR_SIZE] = "";
-  question.performance_stated = cluster->question.performance_stated;
   question.processor_ratio = asked->processor_ratio;
   question.max_load = asked->max_load;
   question.usual_install = question.install == NULL;

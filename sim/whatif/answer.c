@@ -1,4 +1,5 @@
 #include "sim/whatif/answer.h"
+#include "sim/whatif/arm_table.h"
 #include "sim/whatif/caveats.h"
 #include "sim/whatif/conclusion.h"
 #include "sim/whatif/guess_answer.h"
@@ -352,6 +353,17 @@ static void print_caveats(const struct findings *findings, const char *before,
   string_list_free(&sentences);
 }
 
+static bool print_comparison(const struct findings *findings, bool concludes, struct text *text) {
+  if (findings->study->arm_count == 1)
+    return true;
+  bool ok = arm_table_print(&findings->asked, text);
+  if (!concludes)
+    return ok;
+  ok = conclusion_write(findings, text, &(struct conclusion_verdict){0}) && ok;
+  text_add(text, "\n");
+  return ok;
+}
+
 /* The moves of all trials, and what one trial showed if it was run again.  The measures do not show
  * times or failed moves, so arms with moves also get the conclusion. */
 static bool print_stories(const struct findings *findings, struct text *text) {
@@ -371,26 +383,17 @@ static bool print_stories(const struct findings *findings, struct text *text) {
       text_format(text, "%s, trial %zu:\n", label, account->trial);
     print_account(account, text);
   }
-  if (!has_moves || findings->study->arm_count == 1)
-    return true;
-  bool ok = conclusion_write(findings, text, &(struct conclusion_verdict){0});
-  text_add(text, "\n");
-  return ok;
+  return print_comparison(findings, has_moves, text);
 }
 
 static bool print_single_trials(const struct findings *findings, struct text *text) {
   size_t arms = findings->study->arm_count;
-  if (arms > ACCOUNTS_MAX) {
+  if (arms > ACCOUNTS_MAX)
     print_range(findings, text);
-    return true;
-  }
-  for (size_t arm = 0; arm < arms; arm++)
-    print_arm(findings, arm, text);
-  if (arms == 1)
-    return true;
-  bool ok = conclusion_write(findings, text, &(struct conclusion_verdict){0});
-  text_add(text, "\n");
-  return ok;
+  else
+    for (size_t arm = 0; arm < arms; arm++)
+      print_arm(findings, arm, text);
+  return print_comparison(findings, arms <= ACCOUNTS_MAX, text);
 }
 
 static void print_incomplete(const struct findings *findings, struct text *text) {

@@ -11,7 +11,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-static const struct scenario_options in_memory;
+/* A planner asks about real hosts, which compress by default.  A database keeps its own option. */
+static const struct scenario_options as_on_windows = {.compresses = true};
+static const struct scenario_options as_in_scenarios;
 
 struct arm_world {
   const struct study *study;
@@ -163,7 +165,8 @@ static bool take_database(struct scenario *scenario, const struct study *study, 
 }
 
 static struct scenario *new_scenario(const struct study *study) {
-  struct scenario *scenario = scenario_new(&in_memory);
+  struct scenario *scenario =
+      scenario_new(study->begins_with_tcp ? &as_in_scenarios : &as_on_windows);
   if (scenario != NULL)
     scenario->has_operator = study->operator_after > 0;
   return scenario;

@@ -199,37 +199,20 @@ void caveats_warnings(const struct findings *findings, struct string_list *sente
 
 /* --- assumptions --- */
 
-static bool arm_has_word(const struct study *study, size_t arm, const char *patterns) {
-  return study_has_word(study, study->common, patterns) ||
-         study_has_word(study, study->arms[arm].layout, patterns) ||
-         study_has_word(study, study->arms[arm].trial, patterns);
-}
-
-/* A database has the option of its hosts.  The balancer's migrations alone are not worth a note. */
-static bool assumes_tcp(const struct study *study, size_t arm) {
-  return study->database == NULL && study_has_word(study, study->arms[arm].trial, MOVING_WORDS) &&
-         !arm_has_word(study, arm, "performance=* -VirtualMachineMigrationP*");
-}
-
 static const struct noted_assumption {
   size_t column; /* it applies where this column is not 0 */
-  bool (*applies)(const struct study *study, size_t arm); /* an optional further condition */
   const char *what, *advice;
 } noted_assumptions[] = {
-    {offsetof(struct outcome, storage_assumed), NULL,
+    {offsetof(struct outcome, storage_assumed),
      "VMs whose files are on no volume were assumed to keep their storage",
      "A VM on a Cluster Shared Volume is paused when its node is isolated or loses quorum, or when "
      "the volume fails. To put a VM on a volume, use Add-ClusterSharedVolume and then the line: "
      "volume \"Cluster Disk 1\" holds VM"},
-    {offsetof(struct outcome, uncompressed), assumes_tcp,
-     "Live migrations were assumed to use TCP/IP",
-     "Windows compresses by default. To simulate that, add the line: migration "
-     "performance=compression"},
-    {offsetof(struct outcome, saves), NULL,
+    {offsetof(struct outcome, saves),
      "Saving and restoring a VM, as in a quick migration, was assumed to take a fixed time",
      "On Windows, that time grows with the VM's memory. Set it with the line: timing save=DURATION "
      "restore=DURATION"},
-    {offsetof(struct outcome, pool_network_faults), NULL,
+    {offsetof(struct outcome, pool_network_faults),
      "Storage Spaces Direct was assumed to keep writing during a network fault",
      "A real mirror cannot write without a network between its nodes, so its VMs may stall or be "
      "paused."}};
@@ -241,8 +224,7 @@ static void note_assumption(const struct study_result *result, const struct note
   struct text where = {0};
   for (size_t arm = 0; arm < study->arm_count; arm++) {
     struct outcome total = study_arm_total(result, arm);
-    if (outcome_column(&total, row->column) > 0 &&
-        (row->applies == NULL || row->applies(study, arm)))
+    if (outcome_column(&total, row->column) > 0)
       verdict_add(&arms, "\"%s\"", study_arm_label(study, arm));
   }
   if (wording_list_length(&arms) < study->arm_count) {

@@ -36,14 +36,10 @@ static void find_standings(const struct study_result *result, struct standing *a
     if (total.down_orderly == 0) /* earlier shards lack that column */
       total.down_orderly = total.down_blackout + total.down_planned;
     arms[arm].total = total;
-    arms[arm].harm.vms_down = total.unplaced;
+    arms[arm].harm =
+        (struct harm){total.unplaced, outage_list_count(&result->outages, arm).downtime};
     arms[arm].of_failures =
         (struct harm){total.unplaced - total.unplaced_orderly, total.down - total.down_orderly};
-  }
-  for (size_t i = 0; i < result->outages.count; i++) {
-    const struct listed_outage *row = &result->outages.rows[i];
-    if (outage_is_downtime(&row->outage))
-      arms[row->arm].harm.downtime += row->outage.until - row->outage.since;
   }
 }
 

@@ -36,6 +36,20 @@ void outage_list_add(struct outage_list *list, const struct listed_outage *outag
   list->rows[list->count++] = row;
 }
 
+struct counted_outages outage_list_count(const struct outage_list *list, size_t arm) {
+  struct counted_outages counted = {0};
+  for (size_t i = 0; i < list->count; i++) {
+    const struct outage *outage = &list->rows[i].outage;
+    uint64_t lasted = outage->until - outage->since;
+    if (list->rows[i].arm != arm || !outage_is_downtime(outage))
+      continue;
+    counted.count++;
+    counted.downtime += lasted;
+    counted.longest = lasted > counted.longest ? lasted : counted.longest;
+  }
+  return counted;
+}
+
 void outage_list_free(struct outage_list *list) {
   for (size_t i = 0; i < list->count; i++)
     free_row(&list->rows[i]);

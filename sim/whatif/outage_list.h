@@ -21,6 +21,12 @@ struct outage_list {
 /* Adds a copy. */
 void outage_list_add(struct outage_list *list, const struct listed_outage *outage);
 
+/* The outages of VMs that count as downtime, so without short blackouts. */
+struct counted_outages {
+  uint64_t count, downtime, longest;
+};
+struct counted_outages outage_list_count(const struct outage_list *list, size_t arm);
+
 void outage_list_free(struct outage_list *list);
 
 const char *outage_cause_word(enum outage_cause cause);

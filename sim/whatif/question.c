@@ -278,32 +278,20 @@ static bool write_variant(struct variant *variant, const struct world *world, co
 }
 
 /* Set-VMHost can give each host its own option, which the line `migration` does not replace. */
-static void assume_performance(const struct world *world, bool is_replaced, struct text *study) {
+static void assume_performance(const struct world *world, struct text *study) {
   const struct cluster *cluster = world_cluster(world);
   struct string_list options = {0};
-  bool is_default = is_replaced;
+  bool is_default = world_performance(world) == WORLD_COMPRESSION;
   for (uint64_t rest = capacity_nodes(cluster); rest != 0; rest &= rest - 1) {
     uint32_t node = node_set_first(rest);
-    bool has_own = hardware_is_set(cluster, hardware_of_host(node), HW_HOST_PERFORMANCE);
-    is_default = is_default && !has_own;
-    wording_add_once(&options, move_option_name(is_replaced && !has_own
-                                                    ? OPTION_OF_COMPRESSION
-                                                    : world_host_performance(world, node)));
+    if (hardware_is_set(cluster, hardware_of_host(node), HW_HOST_PERFORMANCE))
+      is_default = false;
+    wording_add_once(&options, move_option_name(world_host_performance(world, node)));
   }
   text_add(study, "assume \"performance option of live migrations\" \"");
   wording_names(study, &options, OPTION_OF_SMB + 1);
   text_format(study, "\" \"%s\"\n", is_default ? "default since 2012 R2" : "the cluster");
   string_list_free(&options);
-}
-
-/* A scenario that selects no performance option has TCP/IP, but Windows uses compression. */
-void question_write_preparation(const struct question *question, const struct world *world,
-                                struct text *study) {
-  bool replaced = !question->performance_stated && world_performance(world) == WORLD_TCP &&
-                  world_cluster(world)->level >= LEVEL_WS2012R2;
-  text_format(study, "advance 10min\n%s", replaced ? "migration performance=compression\n" : "");
-  if (question->patch || question->year)
-    assume_performance(world, replaced, study);
 }
 
 bool question_write(const struct question *question, const struct world *world, struct text *study,
@@ -330,8 +318,9 @@ bool question_write(const struct question *question, const struct world *world, 
     text_format(study, " processor-ratio=%.7g", (double)question->processor_ratio / 4294967296.0);
   if (question->lose != NULL && clustered && question->max_load > 0)
     text_format(study, " max-load=%.7g%%", (double)question->max_load / 42949672.96);
-  text_add(study, "\n");
-  question_write_preparation(question, world, study);
+  text_add(study, "\n" QUESTION_PREPARATION);
+  if (question->patch || question->year)
+    assume_performance(world, study);
   if (question->patch)
     prepare_patching(question, world_cluster(world), study);
   text_add(study, text_get(&arms));

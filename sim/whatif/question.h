@@ -26,7 +26,6 @@ struct question {
   uint64_t processor_ratio, max_load; /* Q32.32; 0: not given */
   bool usual_install;                 /* `install` was not given, but is a default */
   uint8_t host_rows[NODES_MAX];       /* the row of each node in the user's files, or all 0 */
-  bool performance_stated; /* the cluster's performance option is a choice, not a default */
 };
 
 /* Appends the arms and trials for the cluster in `world`.  Returns false and sets `error` if an
@@ -34,9 +33,8 @@ struct question {
 bool question_write(const struct question *question, const struct world *world, struct text *study,
                     char *error, size_t room);
 
-/* Appends the commands that precede every question, with their assumptions. */
-void question_write_preparation(const struct question *question, const struct world *world,
-                                struct text *study);
+/* The commands that precede every question. */
+#define QUESTION_PREPARATION "advance 10min\n"
 
 enum { QUESTION_ITEM_SIZE = 200 };
 

@@ -14,6 +14,10 @@
 enum { PATH_ROOM = 4096, SHARDS_MAX = 100000, BYTES_MAX = 1 << 30, TRIALS_MAX = 1000000 };
 enum { MANIFEST_SIZE = 512 };
 
+/* Studies of earlier releases began with TCP/IP.  The answer explains a trial by running it again,
+ * which must give the stored digest. */
+#define FIRST_RELEASE_WITH_COMPRESSION "0.12"
+
 /* The lines of the manifest that must be identical in all shards of a study. */
 #define COMMON                                                                                     \
   "wsfcsim %s\nstudy %016" PRIx64 "\ncluster %016" PRIx64 "\nseed %" PRIu64                        \
@@ -25,6 +29,9 @@ enum { MANIFEST_SIZE = 512 };
 
 /* Marks a shard that is known to lack trials and may be merged nevertheless. */
 #define HAS_GAPS "has gaps\n"
+
+/* Begins the optional last line, with the name of the study's file.  Shards may differ in it. */
+#define FILE_LINE "file "
 
 const char *const shard_files[SHARD_FILE_COUNT] = {[SHARD_STUDY] = "study.scn",
                                                    [SHARD_TRIALS] = "trials.csv",
@@ -62,6 +69,8 @@ void shard_write(enum shard_file file, const struct findings *findings,
     text_format(text, "defaults %s\n", findings->rules);
     text_format(text, "part %zu of %zu\n", trials->shard + 1, trials->shards);
     text_add(text, findings->has_gaps ? HAS_GAPS : "");
+    if (findings->study->name[0] != '\0')
+      text_format(text, FILE_LINE "%s\n", findings->study->name);
   }
 }
 
@@ -200,6 +209,17 @@ static bool take_rules(struct merge *merge, char *manifest, char rules[RELEASE_N
          is_damaged(merge);
 }
 
+/* Cuts the line off the end of the manifest.  The first shard that has one names the study. */
+static void take_file_name(struct study *study, char *end) {
+  char *line = strstr(end, "\n" FILE_LINE);
+  if (line == NULL)
+    return;
+  const char *name = line + strlen("\n" FILE_LINE);
+  if (study->name[0] == '\0')
+    snprintf(study->name, sizeof study->name, "%.*s", (int)strcspn(name, "\r\n"), name);
+  line[1] = '\0';
+}
+
 static bool read_manifest(struct merge *merge, char *manifest) {
   size_t shard = 0, shards = 0;
   char *part = find_part(manifest, &shard, &shards);
@@ -214,6 +234,7 @@ static bool read_manifest(struct merge *merge, char *manifest) {
     if (!begin_shard(merge, manifest))
       return false;
     memcpy(merge->findings->rules, rules, sizeof rules);
+    merge->study->begins_with_tcp = release_precedes(rules, FIRST_RELEASE_WITH_COMPRESSION);
   }
   bool same_version = strncmp(manifest, merge->common, strcspn(manifest, "\n") + 1) == 0;
   if (same_version && strcmp(rules, merge->findings->rules) != 0)
@@ -227,6 +248,7 @@ static bool read_manifest(struct merge *merge, char *manifest) {
     return bad_shard(merge, "shard %zu of %zu is given twice", shard, shards);
   merge->seen[shard - 1] = true;
   merge->shard = shard - 1;
+  take_file_name(merge->study, part + 1);
   merge->findings->has_gaps = shards == 1 && strstr(part + 1, HAS_GAPS) != NULL;
   return true;
 }

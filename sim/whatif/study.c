@@ -7,6 +7,7 @@
 #include "sim/text/growing_array.h"
 #include "sim/text/text.h"
 #include "sim/whatif/question.h"
+#include "sim/whatif/study_title.h"
 #include <assert.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -406,6 +407,12 @@ const char *study_arm_label(const struct study *study, size_t arm) {
 }
 
 void study_write(const struct study *study, struct text *text) {
+  struct text title = {0};
+  study_title_of_comment(study, &title);
+  if (title.used > 0)
+    text_format(text, "# %s\n", text_get(&title));
+  text->failed |= title.failed;
+  text_free(&title);
   for (size_t i = 0; i < study->file.count; i++) {
     saved_lines_name_origin(&study->file, i, text);
     text_format(text, "%s\n", study->file.commands[i].text);

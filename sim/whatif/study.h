@@ -62,8 +62,11 @@ struct study_doubt {
 
 enum study_question { STUDY_NO_QUESTION, STUDY_LOSE, STUDY_PATCH, STUDY_YEAR };
 
+enum { STUDY_NAME_SIZE = 256 };
+
 struct study {
   char *path;
+  char name[STUDY_NAME_SIZE]; /* of the user's file, without its folder; empty if it is not known */
   struct scenario_file file;
   const struct study *of;   /* in a sensitivity study, the original that owns the data; else NULL */
   char *database;           /* path of the cluster database to start from, or NULL */
@@ -78,6 +81,7 @@ struct study {
   size_t assumption_count;
   uint64_t operator_after; /* interval at which failed roles are restarted; 0: never */
   bool random;             /* the trials contain random faults */
+  bool begins_with_tcp;    /* it belongs to shards whose trials did, and repeats those trials */
   enum study_question question;
   uint32_t lost_together; /* STUDY_LOSE: the arms are combinations of so many hosts, or else 0 */
   uint64_t processor_ratio, memory_load; /* STUDY_LOSE: as in struct load_limits */
@@ -106,7 +110,7 @@ bool study_has_doubt(const struct study *study, enum doubt_kind kind);
 /* The name of an arm in printed text: "baseline" if the study declares no arms. */
 const char *study_arm_label(const struct study *study, size_t arm);
 
-/* Appends the study's commands, with includes expanded. */
+/* Appends the comment with the study's question, and its commands, with includes expanded. */
 void study_write(const struct study *study, struct text *text);
 
 /* Whether a word in these commands matches a pattern of name_pattern_matches_any(). */

@@ -6,6 +6,7 @@
 #include "sim/whatif/caveats.h"
 #include "sim/whatif/conclusion.h"
 #include "sim/whatif/guess_answer.h"
+#include "sim/whatif/study_title.h"
 #include "sim/whatif/verdict.h"
 #include <assert.h>
 #include <inttypes.h>
@@ -137,6 +138,16 @@ static void put_outcomes(const struct study_result *result, size_t arm, struct t
   json_put_real(json, "lasted_hours", (double)only->lasted / HOUR);
 }
 
+/* The figures of the tables for one trial.  The keys above include short blackouts. */
+static void put_counted_outages(const struct study_result *result, size_t arm, struct text *json) {
+  struct counted_outages counted = outage_list_count(&result->outages, arm);
+  json_put_number(json, "counted_outages", counted.count);
+  json_put_real(json, "counted_downtime_hours", (double)counted.downtime / HOUR);
+  json_put_real(json, "longest_counted_outage_hours", (double)counted.longest / HOUR);
+  json_put_real(json, "longest_blackout_hours",
+                (double)study_outcome(result, arm, 0)->worst_blackout / HOUR);
+}
+
 static void put_sentences(struct text *json, const char *key, const struct string_list *list) {
   json_begin_array(json, key);
   for (const char *one = NULL; (one = string_list_next(list, one)) != NULL;)
@@ -184,6 +195,8 @@ static bool put_arm(const struct findings *findings, size_t arm, struct text *js
   }
   json_end_object(json);
   put_outcomes(result, arm, json);
+  if (findings->verdict == NULL && result->trials == 1)
+    put_counted_outages(result, arm, json);
   bool ok = (arm == 0 || put_differences(result, arm, json)) && put_curve(result, arm, json);
   if (findings->study->question == STUDY_NO_QUESTION) {
     put_account(findings, arm, json);
@@ -377,8 +390,15 @@ static void put_outages(const struct findings *findings, const char *name,
 }
 
 bool summary_write_for_report(const struct findings *findings, const char *version,
-                              struct text *json) {
+                              const char *input, struct text *json) {
+  struct text title = {0};
   bool ok = put_all(findings, version, true, json);
+  study_title(findings->study, &title);
+  json_put_string(json, "question", text_get(&title));
+  json_put_string(json, "input", input);
+  json_put_real(json, "short_blackout_hours", HARMLESS_BLACKOUT / HOUR);
+  ok = ok && !title.failed;
+  text_free(&title);
   put_outages(findings, "losses", &findings->asked.losses, json);
   put_outages(findings, "outages", &findings->asked.outages, json);
   json_end_object(json);

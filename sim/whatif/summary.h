@@ -10,8 +10,9 @@ bool summary_write(const struct findings *findings, const char *version, struct 
 /* The same as one compact value, for a larger document. */
 bool summary_write_compact(const struct findings *findings, const char *version, struct text *json);
 
-/* That with the outages that the report.html of a study draws. */
+/* That with what only the report.html of a study shows: its outages, its question, and `input`,
+ * which names its files. */
 bool summary_write_for_report(const struct findings *findings, const char *version,
-                              struct text *json);
+                              const char *input, struct text *json);
 
 #endif

@@ -60,4 +60,12 @@ grep -q '<pre> *Why: .*They did not get the vote of the witness' "$work/page"
 "$wsfcsim" whatif "$root/studies/shorter-isolation.scn" --out "$work/isolation" >/dev/null
 pictures "$work/isolation/report.html" >"$work/marks"
 grep -q '<figure id="arms"><figcaption><b>Total VM downtime<.*>290 s<.*>80 s<' "$work/page"
+
+# The report names its study, and says why its table has fewer outages than the key `outages`.
+"$wsfcsim" whatif "$root/studies/crash-while-patching.scn" --out "$work/patching" >/dev/null
+pictures "$work/patching/report.html" >"$work/marks"
+grep -q '<title>crash-while-patching.scn: What-if study</title>' "$work/page"
+grep -q '<h1 id="question">HV2 crashes [^<]* is that enough?</h1><p [^>]*>[^<]* crash-while-patching.scn<' "$work/page"
+grep -q '<td>4 hosts</td><td>0</td><td>45.5 min</td><td>2</td><td>40.7 min</td><td>400 ms</td>' "$work/page"
+grep -q '<p id="counting" class="note">[^<]* leave out live migration blackouts of up to 2 s\.<' "$work/page"
 echo 'the pictures of a study'

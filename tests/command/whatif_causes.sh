@@ -153,7 +153,7 @@ while IFS='|' read -r lines sentence; do
 done <<'END'
 arm a;arm b;trial;fault host HV1 crash;horizon 1h|^The arms have the same downtime: every VM runs again within 290.0 s\.$
 arm a;arm b;timing boot=10s;arm c;timing boot=10s;trial;fault host HV1 crash;horizon 1h|^"b" and "c" are better than "a": the total VM downtime is 270.0 s instead of 290.0 s
-arm a;arm b;fault network LAN bandwidth=25Gbit;trial;Suspend-ClusterNode HV1 -Drain -Wait|^The arms have the same downtime: .* migration takes 18.5 s with "a" and 9.7 s with "b"\.$
+arm a;arm b;fault network LAN bandwidth=25Gbit;trial;Suspend-ClusterNode HV1 -Drain -Wait|^The arms have the same downtime: .* migration takes 11.2 s with "a" and 9.3 s with "b"\.$
 arm a;trial;fault host HV1 crash;arm b;trial;fault host HV1 crash in 2h;horizon 1h|^Caution: a fault did not happen in "b"\. "b" is better
 arm a;trial;Stop-VM A;arm b;trial;advance 1min;Stop-VM B;horizon 1h|^No arm is better for every VM\. With "a", .*: A .* With "b", .*: B \(
 arm a;arm b;timing boot=40s;arm c;timing boot=50s;trial;fault host HV1 crash;horizon 1h|^"a" is better than "b": .* With "c", every VM runs again within 310.0 s\.$

@@ -7,6 +7,7 @@ rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 # shellcheck source=tests/support/expect.sh
 . "$root/tests/support/expect.sh"
 
+# The times below are worked out without compression.  whatif_compression.sh tests the default.
 cat >three.inc <<'END'
 host HV1 memory=64GiB
 host HV2 memory=64GiB
@@ -15,6 +16,7 @@ network LAN bandwidth=10Gbit
 vm SQL on HV1 memory=24GiB
 New-Cluster -Name LAB -Node HV1,HV2,HV3 -NoStorage
 Add-ClusterVirtualMachineRole SQL
+migration performance=tcp
 END
 
 # ask LINES ARGUMENT...: runs a study whose lines are separated by semicolons.  The next functions look at its results.
@@ -50,12 +52,10 @@ says 'SQL took 259.8 s\. It sent 24 GiB at 96 MiB/s'
 ask "guest SQL dirty-rate=1MiB/s;trial;$live HV2"
 says 'holds at half and double the assumed VM memory write rate'
 
-ask "arm default;arm compression;migration performance=compression;arm SMB;migration performance=smb;arm TCP
-migration performance=tcp;trial;$drain -Wait;horizon 1h"
-headline 'drain takes 25.8 s with "default", 14.9 s with "compression", 91.6 s with "SMB" and 25.8 s with "TCP"\.$'
-says '^Note: Live migrations were assumed to use TCP/IP in "default"\. Windows compresses by default\..*=compression$'
-summary 'arms[2].migration_reasons[0]' 'SMBBandwidthLimitFactor allows 25 %'
-summary 'arms[2].longest_drain_hours' '^0\.02545'
+ask "arm compression;migration performance=compression;arm SMB;migration performance=smb;arm TCP;trial;$drain -Wait;horizon 1h"
+headline 'drain takes 14.9 s with "compression", 91.6 s with "SMB" and 25.8 s with "TCP"\.$'
+summary 'arms[1].migration_reasons[0]' 'SMBBandwidthLimitFactor allows 25 %'
+summary 'arms[1].longest_drain_hours' '^0\.02545'
 
 ask "$busy;arm live;trial;$live HV2;arm quick;trial;$quick HV2"
 headline '^"quick" is better than "live": the total VM downtime is 13.0 s instead of 219.7 s'

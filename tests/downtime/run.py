@@ -23,6 +23,8 @@ FIXED_HISTORIES = [
 def examine(build, folder, seed, fixed):
     random = Random(seed)
     hosts, set_up = histories.cluster(random)
+    # A study and a scenario have different defaults, and the judges compare the two.
+    set_up.append(f"migration performance={'compression' if seed % 2 else 'tcp'}")
     judges = Judges(build, folder, random, set_up)
     truth = Truth(build, set_up + (fixed or histories.happenings(random, hosts)))
     required = set_up + fixed

@@ -58,7 +58,7 @@ Test(question, studies) {
     char error[1024] = "";
     text_add(&text, LAYOUT);
     check_row(i, question_write(&rows[i].question, world, &text, error, sizeof error));
-    check_row(i, strstr(text_get(&text), "performance=compression") != NULL);
+    check_row(i, strstr(text_get(&text), "performance=") == NULL);
     cr_assert(study_take("question", &text, &study, error, sizeof error), "row %zu: %s", i, error);
     check_row(i, study.arm_count == rows[i].arms);
     check_row(i, strcmp(study.arms[0].name, rows[i].first) == 0);

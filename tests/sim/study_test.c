@@ -187,7 +187,7 @@ static char *results_of(const struct findings *findings) {
   struct text text = {0};
   study_result_csv(&findings->asked, &text);
   study_result_csv(&findings->guessed, &text);
-  cr_assert(summary_write_for_report(findings, "1", &text));
+  cr_assert(summary_write_for_report(findings, "1", "study.scn", &text));
   char *copy = text_copy(&text);
   text_free(&text);
   return copy;

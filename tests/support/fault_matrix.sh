@@ -14,6 +14,7 @@ read_fault_matrix() {
 # write_clusters DIRTY-RATE: writes volume.inc and direct.inc, and runs the migration without a fault.
 write_clusters() {
   sed "\$d; s|dirty-rate=[^ ]*|dirty-rate=$1|" scenario >volume.inc
+  echo 'migration performance=tcp' >>volume.inc # so that the delays of delay_of() also hold in a study
   grep -v '^volume' volume.inc >direct.inc
   printf '%s\n' 'include volume.inc' "$start" 'advance 15min' >healthy.scn
   rm -f healthy.db* && "${wsfcsim:?}" run healthy.scn --rewrite --db healthy.db >log

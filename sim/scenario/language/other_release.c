@@ -28,6 +28,10 @@ static uint64_t rank_of_release(const char *release) {
   return major << 32 | strtoull(dot + 1, NULL, 10);
 }
 
+bool release_precedes(const char *release, const char *other) {
+  return rank_of_release(release) < rank_of_release(other);
+}
+
 bool release_of_defaults(const char *name, char release[RELEASE_NAME_SIZE]) {
   if (!release_of_version(name, release))
     return false;

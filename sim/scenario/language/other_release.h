@@ -16,6 +16,8 @@ bool release_of_version(const char *version, char release[RELEASE_NAME_SIZE]);
 /* The same for the argument of a line `defaults`, which must be a release from 0.2 to this one. */
 bool release_of_defaults(const char *name, char release[RELEASE_NAME_SIZE]);
 
+bool release_precedes(const char *release, const char *other);
+
 /* Appends "written for the rules of wsfcsim 0.8, but ...", without a line end.  Returns false, and
  * appends nothing, if the release is this program's. */
 bool other_release_note(const char *release, struct text *note);

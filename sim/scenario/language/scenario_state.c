@@ -112,10 +112,13 @@ bool scenario_pace(struct scenario *scenario, struct world *world) {
 
 struct world *scenario_new_world(const struct scenario *scenario) {
   const struct cluster_limits *limits = scenario->options->limits;
-  return world_create(
+  struct world *world = world_create(
       &(struct world_settings){.level = scenario->level,
                                .seed = scenario->seed,
                                .limits = limits != NULL ? *limits : cluster_limits_windows()});
+  if (world != NULL && scenario->options->compresses && scenario->level >= LEVEL_WS2012R2)
+    (void)world_set_performance(world, WORLD_COMPRESSION);
+  return world;
 }
 
 bool scenario_need_world(struct scenario *scenario) {

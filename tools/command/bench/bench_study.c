@@ -159,7 +159,7 @@ static bool write_results(const struct findings *findings) {
       results_database_make(findings, WSFCSIM_VERSION, &size, error, sizeof error);
   study_result_csv(&findings->asked, &text);
   bool ok = database != NULL && summary_write(findings, WSFCSIM_VERSION, &text) &&
-            summary_write_for_report(findings, WSFCSIM_VERSION, &text);
+            summary_write_for_report(findings, WSFCSIM_VERSION, "bench", &text);
   free(database);
   text_free(&text);
   return ok;

@@ -6,6 +6,7 @@
 #include "sim/whatif/results_database.h"
 #include "sim/whatif/shard.h"
 #include "sim/whatif/summary.h"
+#include "tools/command/common/folder_listing.h"
 #include "tools/command/common/output_folder.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/question_report.h"
@@ -180,10 +181,24 @@ static void add_data(struct text *page, const char *json) {
   }
 }
 
-static void make_study_report(const struct findings *findings, struct text *page) {
-  struct text data = {0};
-  if (!summary_write_for_report(findings, version_of(findings), &data))
+/* A short question has no study file, and older shards do not name theirs. */
+static void name_input(const struct study_order *order, const struct study *study,
+                       struct text *input) {
+  text_add(input, study->name);
+  for (size_t i = 0; study->name[0] == '\0' && i < order->file_count; i++) {
+    const char *name = path_base_name(order->files[i]);
+    text_format(input, "%s%s", i > 0 ? ", " : "", name[0] != '\0' ? name : order->files[i]);
+  }
+}
+
+static void make_study_report(const struct study_order *order, const struct findings *findings,
+                              struct text *page) {
+  struct text data = {0}, input = {0};
+  name_input(order, findings->study, &input);
+  if (!summary_write_for_report(findings, version_of(findings), text_get(&input), &data) ||
+      input.failed)
     page->failed = true;
+  text_free(&input);
   text_add_n(page, (const char *)study_page_head, study_page_head_size);
   add_data(page, text_get(&data));
   text_add_n(page, (const char *)study_page_tail, study_page_tail_size);
@@ -215,7 +230,7 @@ int study_folder_write(const struct study_order *order, const struct findings *f
   if (findings->verdict != NULL)
     make_question_report(order, findings, &set.contents[RESULT_REPORT]);
   else if (study_result_completed(&findings->asked) > 0)
-    make_study_report(findings, &set.contents[RESULT_REPORT]);
+    make_study_report(order, findings, &set.contents[RESULT_REPORT]);
   return write_set(&set, order->out, findings->has_gaps);
 }
 

@@ -3,6 +3,7 @@
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/whatif/shard.h"
+#include "tools/command/common/folder_listing.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
@@ -201,6 +202,7 @@ static int find_study(struct whatif *whatif, struct study *study) {
   const char *path = whatif->order.files[0];
   if (!study_read(path, study, error, sizeof error))
     return is_cluster_only(&whatif->asked) ? ask_for_question(path) : complain("%s", error);
+  snprintf(study->name, sizeof study->name, "%s", path_base_name(path));
   if (whatif->order.shards == 0) /* otherwise each child process would repeat it */
     tell_other_release(path, &study->file);
   return EXIT_AS_EXPECTED;

@@ -1,5 +1,11 @@
 // Fills the page.
 
+function showSubject() {
+  document.title = `${study.input}: ${document.title}`;
+  byId('question').textContent = study.question;
+  byId('input').textContent = `What-if study of ${study.input}`;
+}
+
 function showIncomplete() {
   const failed = study.failed_trials;
   if (failed.length === 0 && study.arms.every((arm) => arm.completed_trials === study.trials)) return;
@@ -51,6 +57,7 @@ function showReasons() {
   }
 }
 
+showSubject();
 const charts = showStudy();
 showWarnings();
 showReasons();

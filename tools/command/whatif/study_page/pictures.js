@@ -64,17 +64,6 @@ function count(rows, key) {
 const above = duration(study.outages_above_hours);
 const machines = study.outages
   .filter((outage) => outage.kind === 'machine' && (outage.cause !== 'blackout' || outage.is_long));
-const blackouts = study.outages.filter((outage) => outage.cause === 'blackout');
-
-/** @type {(outages: Outage[], arm: Arm) => number[]} */
-const durationsOf = (outages, arm) => outages.filter((outage) => outage.arm === arm.name)
-  .map((outage) => outage.until - outage.since);
-
-/** @param {number[]} values */
-const longestOf = (values) => values.reduce((a, b) => Math.max(a, b), 0);
-
-/** @param {Arm} arm */
-const downtimeOf = (arm) => durationsOf(machines, arm).reduce((a, b) => a + b, 0);
 
 /** @type {Record<Measure, [title: string, format: (value: number) => string]>} */
 const measures = {
@@ -96,7 +85,7 @@ const moveColumns = [
 /** @type {Column[]} */
 const decidingColumns = [
   ['VMs down at the end', String, (arm) => arm.unplaced],
-  ['Total VM downtime', duration, downtimeOf],
+  ['Total VM downtime', duration, (arm) => arm.counted_downtime_hours],
   ['Failed migrations', String, (arm) => arm.migrations_failed],
   ...moveColumns,
   ['Duration', duration, (arm) => arm.lasted_hours],
@@ -293,9 +282,9 @@ function fillNumbers() {
   const columns = hasManyTrials
     ? [['Host crashes per trial', figure, (arm) => arm.crashes], ...moveColumns]
     : [...decidingColumns.slice(0, 2),
-        ['VM outages', String, (arm) => durationsOf(machines, arm).length],
-        ['Longest outage', duration, (arm) => longestOf(durationsOf(machines, arm))],
-        ['Longest blackout', duration, (arm) => longestOf(durationsOf(blackouts, arm))],
+        ['VM outages', String, (arm) => arm.counted_outages],
+        ['Longest outage', duration, (arm) => arm.longest_counted_outage_hours],
+        ['Longest blackout', duration, (arm) => arm.longest_blackout_hours],
         ['Live migrations', String, (arm) => arm.migrations],
         ...decidingColumns.slice(2)];
   const shown = columns.filter(([, , of], i) => (!hasManyTrials && i < 2) || study.arms.some((arm) => of(arm) > 0));
@@ -305,6 +294,9 @@ function fillNumbers() {
     ...study.arms.map((arm) => [arm.name, ...estimated.map((name) => estimate(arm.measures[name], measures[name][1])),
       ...shown.map(([, format, of]) => format(of(arm)))]),
   ]);
+  byId('counting').hidden = hasManyTrials;
+  byId('counting').textContent =
+    `Outages and downtime leave out live migration blackouts of up to ${duration(study.short_blackout_hours)}.`;
 }
 
 // Fills the page, and returns the functions that draw its charts.

@@ -23,6 +23,11 @@ interface Arm {
   longest_hours: number;
   lasted_hours: number;
   unplaced: number;
+  longest_blackout_hours: number;
+  /** These three leave out short blackouts. */
+  counted_outages: number;
+  counted_downtime_hours: number;
+  longest_counted_outage_hours: number;
   /** Lines with the warnings of one trial, and their causes. */
   story?: string[];
   /** Of those that succeeded, or 0. */
@@ -47,6 +52,11 @@ interface Outage {
 interface Study {
   wsfcsim: string;
   study: string;
+  question: string;
+  /** The names of the files. */
+  input: string;
+  /** A blackout of up to this length does not count in the table of one trial. */
+  short_blackout_hours: number;
   seed: number;
   trials: number;
   random: boolean;
