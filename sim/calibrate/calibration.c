@@ -27,6 +27,9 @@ static const double timings[TIMING_COUNT] = {
  * seem the fullest. */
 #define SETUP_NOISE 1.5
 
+/* Seconds by which the fixed part of a blackout is assumed to vary. */
+#define BLACKOUT_NOISE 0.1
+
 /* Working data of one migration during the fit. */
 struct explained {
   const struct measurement *measured;
@@ -139,14 +142,15 @@ static void find_rate(struct making *making) {
   }
   struct line line = statistics_line(making->points, count);
   calibration->rate_source = RATE_ASSUMED;
-  calibration->rate = ASSUMED_RATE;
+  calibration->rate = calibration->least_rate = ASSUMED_RATE;
   if (counted > 0) {
     calibration->rate_source = RATE_FROM_COUNTERS;
-    calibration->rate = median_of(making, counted);
+    calibration->rate = calibration->least_rate = median_of(making, counted);
   } else if (count > 1 && line.slope * (most - least) > 20 * resolution(making->points, count) &&
              line.misses < 0.05 * line.slope * (most - least)) {
     calibration->rate_source = RATE_FROM_BLACKOUTS;
     calibration->rate = 1 / line.slope;
+    calibration->least_rate = 1 / (line.slope + BLACKOUT_NOISE / (most - least));
   }
 }
 
@@ -326,6 +330,7 @@ static double usual_copy_time(struct making *making, const struct calibrated_mac
 /* Caps an uncertain bandwidth estimate, so that the fullest VM uses no more memory than it has. */
 static void limit_rate(struct making *making) {
   struct calibration *calibration = making->calibration;
+  const struct calibrated_machine *machine = NULL;
   double most = INFINITY, fullest = -INFINITY;
   for (size_t i = 0; i < calibration->machine_count; i++) {
     double memory = calibration->machines[i].memory;
@@ -333,12 +338,15 @@ static void limit_rate(struct making *making) {
     if (memory > 0 && seconds > 0 && (seconds - SETUP_NOISE) / memory > fullest) {
       fullest = (seconds - SETUP_NOISE) / memory;
       most = memory / seconds;
+      machine = &calibration->machines[i];
     }
   }
   bool guessed = calibration->rate_source == RATE_ASSUMED;
-  if (most == HUGE_VAL || (!guessed && most >= calibration->rate))
+  if (machine == NULL || (!guessed && most >= calibration->rate))
     return;
   calibration->rate = most;
+  calibration->least_rate = 1 / (1 / most + SETUP_NOISE / machine->memory);
+  calibration->fullest = machine;
   calibration->rate_source = RATE_FROM_MEMORY;
 }
 

@@ -22,9 +22,10 @@ struct calibrated_machine {
 };
 
 struct calibration {
-  double rate;     /* bytes of VM memory transferred per second */
-  bool compressed; /* if so, the network carries half of `rate` */
-  unsigned passes; /* maximum number of pre-copy passes */
+  double rate;       /* bytes of VM memory transferred per second */
+  double least_rate; /* what is left of `rate` if the usual noise of the times has raised it */
+  bool compressed;   /* if so, the network carries half of `rate` */
+  unsigned passes;   /* maximum number of pre-copy passes */
   enum rate_source rate_source;
   double setup, group_move;              /* before the copy, and after the blackout */
   double device_state, storage_handover; /* the fixed parts of the blackout */
@@ -34,6 +35,7 @@ struct calibration {
   size_t migrations;
   struct calibrated_machine *machines;
   size_t machine_count;
+  const struct calibrated_machine *fullest; /* the VM that gave RATE_FROM_MEMORY, or NULL */
   /* For a VM that was not measured: medians of the others. */
   double fill, dirty_factor, dirty_power;
 };
@@ -49,6 +51,9 @@ void calibration_free(struct calibration *calibration);
 /* Finds a VM by name, ignoring case.  Returns NULL if there is none. */
 const struct calibrated_machine *calibration_machine(const struct calibration *calibration,
                                                      const char *name);
+
+/* The nominal speed of the network, in bits a second. */
+double calibration_speed(const struct calibration *calibration);
 
 /* The idle cores that a host needs to compress at the fitted rate.  0 without compression, so
  * that a study that turns compression on keeps the measured durations. */

@@ -34,10 +34,14 @@ unsigned calibration_idle_cores(const struct calibration *calibration) {
   return calibration->compressed ? (unsigned)fmin(cores, WORLD_IDLE_CORES_MAX) : 0;
 }
 
-void calibration_print_world(const struct calibration *calibration, struct text *out) {
+double calibration_speed(const struct calibration *calibration) {
   double carried = calibration->compressed ? calibration->rate / 2 : calibration->rate;
+  return carried * 8 / 0.94;
+}
+
+void calibration_print_world(const struct calibration *calibration, struct text *out) {
   text_add(out, "network Migration");
-  put(out, "bandwidth", carried * 8 / 0.94, speeds); /* its nominal speed */
+  put(out, "bandwidth", calibration_speed(calibration), speeds);
   text_format(out, "\nmigration performance=%s rounds=%u",
               calibration->compressed ? "compression" : "tcp", calibration->passes);
   text_format(out,

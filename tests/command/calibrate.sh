@@ -126,6 +126,36 @@ tr -d '\r' <"$counters" | awk -F '","' '
   }'
 for file in cim.csv readings.csv; do expect 0 "$same" "$wsfcsim" calibrate $file; done
 
+# --- one slow migration must not halve the bandwidth ---
+list() { printf '%s\n' machine,memory,seconds "$@" >list.csv; }
+usual='WEB,4GiB,7 APP,16GiB,19 DB,32GiB,35 FILE,8GiB,11'
+# shellcheck disable=SC2086 # $usual has several rows
+{
+  for seconds in 135 200 2000; do
+    list $usual SQL,64GiB,$seconds
+    expect 2 '^wsfcsim: list.csv:6: SQL: this migration alone lowers the bandwidth from 9.25 to .* Measure SQL again' \
+      "$wsfcsim" calibrate list.csv
+  done
+  list SQL,64GiB,200 $usual SQL,64GiB,67
+  expect 0 '^network Migration bandwidth=9[.]' "$wsfcsim" calibrate list.csv
+  list SQL,64GiB,200 $usual SQL,64GiB,205 # the other VMs use a third of their memory
+  expect 0 '^network Migration bandwidth=2[.]9' "$wsfcsim" calibrate list.csv
+  list $usual SQL,64GiB,100
+  expect 0 '^network Migration bandwidth=6[.]' "$wsfcsim" calibrate list.csv
+}
+list WEB,4GiB,7 SQL,64GiB,200
+expect 2 'list.csv:3: SQL: this migration alone' "$wsfcsim" calibrate list.csv
+list WEB,4GiB,4 SQL,64GiB,67 # the time of a small VM is mostly set-up
+expect 0 '^network Migration bandwidth=[89][.]' "$wsfcsim" calibrate list.csv
+list BIG,64GiB,200
+expect 2 'list.csv:2: BIG: this migration alone lowers the bandwidth from 10 ' "$wsfcsim" calibrate "$counters" list.csv
+
+# The same in events.
+printf '%s\n' TimeCreated,Id,MachineName,Field0,Field2,Message \
+  2026-01-05T10:00:00Z,20413,A,SQL01,, 2026-01-05T10:02:00Z,20415,A,SQL01,0.4, \
+  2026-01-05T11:00:00Z,20413,A,HOT,, 2026-01-05T11:00:19Z,20415,A,HOT,0.4, >slow-events.csv
+expect 2 'slow-events.csv:[23]: SQL01: this migration alone' "$wsfcsim" calibrate slow-events.csv machines.csv
+
 # --- bad input ---
 expect 2 'calibrate: expected files' "$wsfcsim" calibrate
 expect 2 "unknown option '--fast'" "$wsfcsim" calibrate --fast

@@ -41,7 +41,48 @@ def predicted_seconds(lines, gib):
     return fixed + gib * GIB * 8 / (0.94 * float(speed) * {"G": 1e9, "M": 1e6}[unit])
 
 
+def fit(wsfcsim, lines):
+    """Returns the VM whose migration `calibrate` refuses or None, and the bandwidth that all rows give, in bit/s."""
+    Path("list.csv").write_text("\n".join([*lines, ""]))
+    result = subprocess.run([wsfcsim, "calibrate", "list.csv"], capture_output=True, text=True, check=False)
+    if result.returncode == 2:
+        vm, speed = re.search(r"(\w+): this migration alone .* to (\S+) Gbit", result.stderr).groups()
+        return vm, float(speed) * 1e9
+    speed, unit = re.search(r"bandwidth=([0-9.]+)([GM])bit", result.stdout).groups()
+    return None, float(speed) * {"G": 1e9, "M": 1e6}[unit]
+
+
+def worker_events(blackouts):
+    """One migration for each pair of dirty pages and seconds."""
+    yield "at_s,id,message"
+    for i, (pages, seconds) in enumerate(blackouts):
+        yield f"{i}000,22508,\"Brownout of 'VM{i}': 30.000 seconds; memory passes: 5.\""
+        yield f"{i}000,22509,\"Blackout of 'VM{i}': {seconds:.3f} seconds; dirty pages: {pages}.\""
+
+
+def single_migrations(wsfcsim):
+    """Each VM is measured once.  Noise is accepted unless it halves the bandwidth, as that of a tiny VM can at 25 Gbit/s."""
+    for seed in range(100):
+        random = Random(seed)
+        speed = random.choice([1e9, 10e9, 25e9])
+        rate = 0.94 * speed / 8
+        sizes = random.choices([2, 4, 8, 16, 32, 64], k=random.randint(2, 8))
+        times = [AROUND_THE_COPY + random.uniform(-1, 1) + gib * GIB / rate * random.uniform(0.75, 1.25) for gib in sizes]
+        rows = ["machine,memory,seconds", *(f"VM{i},{gib}GiB,{times[i]:.1f}" for i, gib in enumerate(sizes))]
+        pages = random.choices(range(1000, 200000), k=len(sizes))
+        events = list(worker_events((count, 0.4 + random.uniform(-0.04, 0.04) + count * 4096 / rate) for count in pages))
+        refused, fitted = fit(wsfcsim, rows)
+        is_halved = speed == 25e9 and fitted < speed / 2
+        if (refused and not is_halved) or fit(wsfcsim, events)[0]:
+            yield f"seed {seed}: noise is refused"
+        if max(sizes) >= 16 and not is_halved and fit(wsfcsim, [*rows, f"SLOW,64GiB,{4 * 64 * GIB / rate:.1f}"])[0] != "SLOW":
+            yield f"seed {seed}: a slow migration is not refused"
+    if fit(wsfcsim, worker_events([(10000, 0.435), (150000, 0.923), (300000, 5)]))[0] != "VM2":
+        yield "a slow blackout is not refused"
+
+
 def calibration(wsfcsim):
+    yield from single_migrations(wsfcsim)
     errors = []
     for seed in range(20):
         random = Random(seed)

@@ -104,6 +104,9 @@ Move-ClusterVirtualMachineRole -Name corp-big -Node HOST2
 END
 expect 0 '' "$wsfcsim" run fitted.scn --rewrite
 expect 0 'migrated in 41\.[3-7]' "$wsfcsim" run fitted.scn --show
+slow=$(echo "$start$end" | sed 's/corp-big/corp-sql1/g; s/15:20:00/16:20:00/; s/15:20:41/16:29:41/')
+sed "s/\"events\": \[/&$start$end$slow/" inventory.json >slow.json
+expect 2 'slow.json:[0-9]+: corp-sql1: this migration alone lowers the bandwidth' "$wsfcsim" calibrate slow.json
 sed '/"id": 20415/s/"0.400"/"soon"/' inventory.json >events.json
 expect 2 "events.json:$(grep -n -m 1 20415 events.json | cut -d: -f1): expected a time, and fields" "$wsfcsim" calibrate events.json
 [ "$bad" = 0 ]

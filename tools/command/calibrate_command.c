@@ -1,6 +1,7 @@
 /* wsfcsim calibrate: settings that reproduce the live migrations somebody measured. */
 #include "sim/calibrate/measured_file.h"
 #include "sim/calibrate/prediction.h"
+#include "sim/calibrate/slow_migration.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
@@ -91,16 +92,29 @@ static void print_scenario(const struct calibration *calibration, struct text *o
     calibration_print_machine(&calibration->machines[i], "HOST1", out);
 }
 
+static int refuse_slow_migration(const struct calibration *calibration,
+                                 const struct slow_migration *slow) {
+  const struct measurement *one = slow->measured;
+  return complain("%s:%zu: %s: this migration alone lowers the bandwidth from %.3g to %.3g Gbit/s. "
+                  "Measure %s again, and give both migrations",
+                  one->file, one->line, one->machine, slow->speed_without / 1e9,
+                  calibration_speed(calibration) / 1e9, one->machine);
+}
+
 static int calibrate(const struct measurements *measurements) {
   struct calibration calibration;
   struct prediction_error error = {0};
+  struct slow_migration slow = {0};
   struct text out = {0};
   int result = EXIT_AS_EXPECTED;
   bool good = calibration_make(measurements, NULL, NULL, &calibration);
   if (good && calibration.migrations == 0)
     result = complain("calibrate: the files contain no usable migration");
-  else if (!good || !prediction_try(measurements, &error))
+  else if (!good || !slow_migration_find(measurements, &calibration, &slow) ||
+           !prediction_try(measurements, &error))
     result = complain("calibrate: out of memory");
+  else if (slow.measured != NULL)
+    result = refuse_slow_migration(&calibration, &slow);
   if (result == EXIT_AS_EXPECTED) {
     saved_lines_name_writer(&out);
     explain(&calibration, &error, &out);
