@@ -11,6 +11,7 @@
 #include "sim/engine/configuration_copies.h"
 #include "sim/engine/event_queue.h"
 #include "sim/engine/guest_uptime.h"
+#include "sim/engine/kept_cautions.h"
 #include "sim/engine/link_sharing.h"
 #include "sim/engine/transfer.h"
 #include "sim/engine/unmet_faults.h"
@@ -128,6 +129,7 @@ struct engine {
    * they are not part of the digest or the database. */
   uint64_t validations, validated_by[NODES_MAX];
   struct configuration_copies copies;
+  struct kept_cautions cautions;
   struct view views[VIEWS_MAX];
   struct unmet_faults unmet;
   struct fault faults[FAULTS_MAX]; /* last: the columns of databases are near the beginning */
@@ -139,7 +141,7 @@ void engine_destroy(struct engine *engine);
 
 /* Makes `to` what `from` is, clock and timers included; both were made with the same limits.
  * Observers stay those of `to`, and hear nothing of it.  False when memory is short, which takes
- * several views or copies of the configuration; `to` is then as it was. */
+ * several views, copies of the configuration or cautions; `to` is then as it was. */
 bool engine_copy(struct engine *to, const struct engine *from);
 
 void engine_observe(struct engine *engine, const struct observer *observer);

@@ -203,8 +203,10 @@ bool engine_copy(struct engine *to, const struct engine *from) {
   assert(from->follow_up_head == from->follow_up_tail);
   assert(to->follow_up_head == to->follow_up_tail);
   if (!view_blocks_reserve(to, from->view_count) ||
+      !kept_cautions_reserve(&to->cautions, from->cautions.size) ||
       !configuration_copies_copy(&to->copies, &from->copies))
     return false;
+  kept_cautions_copy(&to->cautions, &from->cautions);
 #define ARRAY(field, elements, used)                                                               \
   {                                                                                                \
     const struct engine *e = to;                                                                   \
@@ -253,5 +255,6 @@ void engine_destroy(struct engine *engine) {
     return;
   view_blocks_free(engine);
   configuration_copies_free(&engine->copies);
+  kept_cautions_free(&engine->cautions);
   free(engine);
 }

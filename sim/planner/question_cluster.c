@@ -12,6 +12,7 @@
 #include "sim/whatif/questions/sandbox.h"
 #include "sim/whatif/questions/spaces_direct.h"
 #include "sim/whatif/questions/trouble.h"
+#include "sim/whatif/study_cautions.h"
 #include "sim/whatif/wording.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -358,6 +359,19 @@ static void note_differences(struct question_cluster *cluster) {
   }
 }
 
+/* The VMs on new hosts are made without their settings, so a line has to keep the caution. */
+static void doubt_lost_settings(struct question_cluster *cluster) {
+  struct difference_set settings =
+      differences_that_matter(world_cluster(cluster->world), &(struct difference_set){0});
+  struct text clause = {0};
+  if (settings.count == 0)
+    return;
+  study_cautions_name_ignored(settings, &clause);
+  caution_write_doubt(text_get(&clause), "", &cluster->settings);
+  cluster->settings.failed = cluster->settings.failed || clause.failed;
+  text_free(&clause);
+}
+
 bool question_cluster_check_ratio(struct question_cluster *cluster, bool knows_processors) {
   if (cluster->question.processor_ratio == 0 || knows_processors)
     return true;
@@ -434,6 +448,8 @@ bool question_cluster_read(struct question_cluster *cluster,
   if (!describe_storage(cluster))
     return false;
   note_differences(cluster);
+  if (cluster->new_hosts)
+    doubt_lost_settings(cluster);
   const struct cluster *model = world_cluster(cluster->world);
   if (!cluster->is_inventory)
     cluster->knows_processors =

@@ -103,6 +103,8 @@ static bool apply_changes(struct report_subject *subject, const struct short_que
   char error[SANDBOX_ERROR_SIZE];
   *changed = (struct question_cluster){.question = input->question,
                                        .knows_processors = input->knows_processors};
+  if (sized != NULL) /* new hosts replace the line that includes the scenario or the database */
+    study_write_included_cautions(&sized->study, &changed->settings);
   text_add(&changed->settings, text_get(&input->settings));
   if (sized != NULL && !take_new_hosts(changed, sized, asked))
     return false;

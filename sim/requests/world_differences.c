@@ -65,9 +65,10 @@ const char *difference_name(enum difference difference, char buffer[DIFFERENCE_N
   return buffer;
 }
 
-bool difference_is_harmless(const char *name) {
-  enum { HEADING_STORED = DIFFERENCE_COUNT, HEADING_HARMLESS };
-  static const uint16_t rows[] = {
+enum difference_heading { HEADING_NONE = DIFFERENCE_COUNT, HEADING_STORED, HEADING_HARMLESS };
+
+/* The properties and settings, each after its heading. */
+static const uint16_t headed_rows[] = {
 #define STORED(effect)          HEADING_STORED,
 #define HARMLESS(effect)        HEADING_HARMLESS,
 #define PROPERTY(id)            DIFFERENCE_PROPERTY_##id,
@@ -75,15 +76,25 @@ bool difference_is_harmless(const char *name) {
 #define SETTING(id)             DIFFERENCE_SETTING_##id,
 #define HIDDEN(id, name)        SETTING(id)
 #include "sim/requests/differences.def"
-  };
+};
+
+static enum difference_heading heading_of(enum difference difference) {
+  enum difference_heading heading = HEADING_NONE;
+  for (size_t i = 0; i < sizeof headed_rows / sizeof headed_rows[0]; i++)
+    if (headed_rows[i] >= DIFFERENCE_COUNT)
+      heading = (enum difference_heading)headed_rows[i];
+    else if (headed_rows[i] == difference)
+      return heading;
+  return HEADING_NONE;
+}
+
+bool difference_is_harmless(const char *name) {
   char buffer[DIFFERENCE_NAME_SIZE];
-  unsigned heading = HEADING_STORED;
-  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
-    if (rows[i] >= DIFFERENCE_COUNT)
-      heading = rows[i];
-    else if (heading == HEADING_HARMLESS &&
-             strcmp(name, difference_name((enum difference)rows[i], buffer)) == 0)
-      return true;
+  for (size_t i = 0; i < sizeof headed_rows / sizeof headed_rows[0]; i++) {
+    enum difference row = (enum difference)headed_rows[i];
+    if (headed_rows[i] < DIFFERENCE_COUNT && strcmp(name, difference_name(row, buffer)) == 0)
+      return heading_of(row) == HEADING_HARMLESS;
+  }
   return false;
 }
 
@@ -144,6 +155,39 @@ struct difference_set differences_in_cluster(const struct cluster *cluster) {
       note_setting(&set, row->owner, item, row->value);
   }
   return set;
+}
+
+/* A limit on a guest's adapter is harmless.  An adapter of the host can carry live migrations. */
+static bool limits_host_adapter(const struct cluster *cluster) {
+  for (uint32_t i = 0; i < cluster->count[OBJECT_HARDWARE]; i++) {
+    const struct hardware_row *row = cluster_hardware(cluster, i);
+    if (row->item == HW_ADAPTER_MAXIMUM_BANDWIDTH && row->value != 0 &&
+        hardware_kind(cluster, hardware_owner(cluster, row->owner)) == HW_SWITCH)
+      return true;
+  }
+  return false;
+}
+
+struct difference_set differences_that_matter(const struct cluster *cluster,
+                                              struct difference_set *known) {
+  struct difference_set all = differences_in_cluster(cluster), added = {0};
+  while (all.count > 0) {
+    enum difference difference = difference_set_take(&all);
+    uint32_t before = known->count;
+    if (heading_of(difference) == HEADING_STORED ||
+        (difference == DIFFERENCE_SETTING_ADAPTER_MAXIMUM_BANDWIDTH &&
+         limits_host_adapter(cluster)))
+      difference_set_add(known, difference);
+    if (known->count > before)
+      difference_set_add(&added, difference);
+  }
+  return added;
+}
+
+void world_meet_stored_differences(struct world *world) {
+  struct difference_set set = differences_in_cluster(world_cluster(world));
+  while (set.count > 0)
+    world_meet_difference(world, difference_set_take(&set));
 }
 
 /* --- requests --- */

@@ -36,6 +36,13 @@ enum difference difference_set_take(struct difference_set *set);
 /* The properties and settings without effect that are set in a cluster, whoever set them. */
 struct difference_set differences_in_cluster(const struct cluster *cluster);
 
+/* Those of them that can change what wsfcsim reports, and that `known` lacks.  Adds them to it. */
+struct difference_set differences_that_matter(const struct cluster *cluster,
+                                              struct difference_set *known);
+
+/* Meets all differences_in_cluster(). */
+void world_meet_stored_differences(struct world *world);
+
 /* `world` is NULL on a real cluster, which has no differences. */
 void world_meet_difference(struct world *world, enum difference difference);
 

@@ -279,6 +279,7 @@ static bool go_back(struct session *session) {
   struct world *world = scenario->world != NULL ? scenario->world : scenario->blank;
   scenario->level = session->base != NULL ? world_cluster(session->base)->level : LEVEL_WS2022;
   scenario->seed = session->options.seed_given ? session->options.seed : 1;
+  text_clear(&scenario->early_cautions.items);
   if (world == NULL)
     return true;
   struct world *nothing = session->base == NULL ? scenario_new_world(scenario) : NULL;

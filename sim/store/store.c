@@ -248,6 +248,7 @@ static void write_touched(struct store *store) {
     touch_list_clear(touched);
   }
   store_write_votes(store);
+  store_write_cautions(store);
   uint64_t settings = store_hash_settings(store);
   if (settings != store->settings_hash) {
     store->checksum += settings - store->settings_hash;

@@ -36,6 +36,11 @@ struct store *store_open(const char *path, bool durable, struct engine **engine,
  * may have an owner, who goes on.  NULL with a sentence as above. */
 struct engine *store_read(const char *path, char *error, size_t room);
 
+/* Adds the lines of a database to `cautions`, without loading or checking its cluster.  On failure,
+ * returns false and sets `error`. */
+bool store_read_cautions(const char *path, struct kept_cautions *cautions, char *error,
+                         size_t room);
+
 /* Writes what changed.  False with a sentence when the database refuses (full, locked, ...); it
  * then still holds the last committed instant, and nothing more is written before store_go_back().
  */

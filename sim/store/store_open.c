@@ -234,7 +234,8 @@ static bool check_sum(struct loader *loader) {
   /* The next commit finds the settings changed, and writes the absent ones. */
   store->settings_hash =
       store_hash_settings(store) - loader->absent_timings + loader->conversion.retired_hash;
-  store->checksum += store->settings_hash + store->views_hash + store->copies_hash;
+  store->checksum +=
+      store->settings_hash + store->views_hash + store->copies_hash + store->cautions_hash;
   if (loader->conversion.format != 1 &&
       (!setting(loader, "checksum", &sum) || (uint64_t)sum != store->checksum))
     return wrong(loader, "the content was changed by another program (checksum)");
@@ -315,6 +316,8 @@ static bool load_content(struct loader *loader) {
   if (loader->engine->fault_count > FAULTS_MAX)
     return wrong(loader, "there are too many faults");
   const char *problem = store_read_sides(loader->store);
+  if (problem == NULL)
+    problem = store_load_cautions(loader->store);
   if (problem != NULL)
     return wrong(loader, problem);
   if (!in_each_view(loader, check_view))

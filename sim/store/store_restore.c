@@ -108,6 +108,7 @@ static void take_out(struct store *store) {
   assert(store->open_transaction || store->failed);
   run(store, "PRAGMA defer_foreign_keys = ON"); /* until the commit, by which all rows are back */
   take_out_attempts_and_points(store);
+  store_take_out_cautions(store);
   run(store, "DELETE FROM other_view; DELETE FROM other_object; DELETE FROM other_timer;"
              " DELETE FROM configuration_copy");
   /* Resources before groups: SQLite scans them for every group that it deletes. */

@@ -52,7 +52,8 @@ static const char later_tables[] =
     " subject INTEGER NOT NULL, argument INTEGER NOT NULL, value INTEGER NOT NULL,"
     " PRIMARY KEY(view, id)) STRICT, WITHOUT ROWID;"
     "CREATE TABLE IF NOT EXISTS configuration_copy(number INTEGER PRIMARY KEY,"
-    " last_of_view INTEGER NOT NULL, snapshot BLOB NOT NULL) STRICT;";
+    " last_of_view INTEGER NOT NULL, snapshot BLOB NOT NULL) STRICT;"
+    "CREATE TABLE IF NOT EXISTS caution(id INTEGER PRIMARY KEY, line TEXT NOT NULL) STRICT;";
 
 static const struct {
   const char *name, *select;
@@ -290,9 +291,10 @@ char *store_schema_column(enum store_table table, const struct state_field *colu
 
 char *store_schema_views(void) {
   static const char *const others[] = {
-      "setting",      "dirty_point",   "property_value",  "migration_round", "change_log",
-      "log_kind",     "notice_kind",   "other_view",      "other_timer",     "configuration_copy",
-      "other_object", "hardware_item", "hardware_choice", "pool_health",     "log_cause"};
+      "setting",         "dirty_point",        "property_value", "migration_round",
+      "change_log",      "log_kind",           "notice_kind",    "other_view",
+      "other_timer",     "configuration_copy", "other_object",   "hardware_item",
+      "hardware_choice", "pool_health",        "log_cause",      "caution"};
   struct script script = new_script();
   append_text(&script, later_tables);
   for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
@@ -354,7 +356,8 @@ char *store_schema_select(enum store_table table) {
 }
 
 int64_t store_schema_size(void) {
-  enum { ADDED_TABLES = 1 }; /* other_object: versions without it must refuse the database */
+  /* other_object and caution: versions without them must refuse the database */
+  enum { ADDED_TABLES = 2 };
   int64_t size = (int64_t)ADDED_TABLES + EVENT_KIND_COUNT + PROPERTY_COUNT + LOG_ID_COUNT +
                  NOTIFICATION_COUNT + TYPE_COUNT + SCHEMA_COUNT + SWITCH_NUMBERS + TIMING_COUNT +
                  LEVEL_COUNT + item_count();

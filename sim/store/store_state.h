@@ -42,6 +42,8 @@ struct store {
   int64_t kept_votes[STORE_VOTE_SETTINGS];                   /* as the database has them */
   uint64_t views_hash, copies_hash;                          /* of what store_sides.c has written */
   uint32_t copies_written;                                   /* the highest number */
+  uint64_t cautions_hash; /* the digest of the engine's cautions that have been written */
+  size_t cautions_size;   /* and their size */
   /* Like row_hash, for the rows of other_object and other_timer. */
   uint64_t *other_hash[VIEWS_MAX][STORE_TABLE_COUNT];
   bool other_hashes_known;  /* false: the other views have to be written whole */
@@ -155,6 +157,12 @@ const char *store_read_sides(struct store *store);
 
 /* The next commit writes all of them, even if the run has not advanced. */
 void store_touch_sides(struct store *store);
+
+/* Cautions are only appended, unless the engine is restored.  Then store_take_out_cautions()
+ * deletes them if they differ.  Loading returns NULL or an error message. */
+void store_write_cautions(struct store *store);
+void store_take_out_cautions(struct store *store);
+const char *store_load_cautions(struct store *store);
 
 /* Runs a statement that gives no rows, unless the store has failed. */
 void store_run(struct store *store, sqlite3_stmt *statement);

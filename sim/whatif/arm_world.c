@@ -2,6 +2,7 @@
 #include "model/groups/group.h"
 #include "model/placement/placement.h"
 #include "sim/requests/requests.h"
+#include "sim/requests/world_differences.h"
 #include "sim/requests/world_faults.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_planning.h"
@@ -159,9 +160,11 @@ static void adopt(struct scenario *scenario, struct world *world) {
 static bool take_database(struct scenario *scenario, const struct study *study, char *error,
                           size_t room) {
   struct world *world = world_read(study->database, error, room);
-  if (world != NULL)
-    adopt(scenario, world);
-  return world != NULL;
+  if (world == NULL)
+    return false;
+  adopt(scenario, world);
+  world_meet_stored_differences(world); /* as the lines that have set them would */
+  return true;
 }
 
 static struct scenario *new_scenario(const struct study *study) {

@@ -178,6 +178,9 @@ bool caveats_have_lost_trials(const struct study_result *result) {
 
 void caveats_warnings(const struct findings *findings, struct string_list *sentences) {
   bool is_unknown = false;
+  for (const char *one = NULL; (one = string_list_next(&findings->cautions, one)) != NULL;)
+    string_list_add(sentences, one);
+  sentences->items.failed = sentences->items.failed || findings->cautions.items.failed;
   if (caveats_have_lost_trials(&findings->asked))
     string_list_add(sentences, CAVEAT_LOST_TRIALS);
   /* A search such as --size has no question either, but it has no trials. */

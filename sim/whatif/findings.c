@@ -136,6 +136,7 @@ const struct failed_trial *findings_failure(const struct findings *findings, siz
 }
 
 void findings_free(struct findings *findings) {
+  string_list_free(&findings->cautions);
   for (size_t i = 0; findings->accounts != NULL && i < findings->study->arm_count; i++) {
     string_list_free(&findings->accounts[i].problems);
     string_list_free(&findings->accounts[i].warnings);

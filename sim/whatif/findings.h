@@ -30,6 +30,7 @@ struct findings {
   enum guess_set guess_set;
   const struct verdict *verdict;  /* of the study's question, or NULL; not owned */
   struct trial_account *accounts; /* one for each arm, or NULL */
+  struct string_list cautions;    /* of study_cautions_find() */
 };
 
 /* Initializes empty findings.  They contain pointers to themselves and must not be moved.  Returns

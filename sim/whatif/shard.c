@@ -174,7 +174,7 @@ static bool begin_shard(struct merge *merge, const char *common) {
       trials == 0 || trials > TRIALS_MAX || seed == 0 || guesses < 0 || guesses > GUESS_SET_ALL)
     return is_damaged(merge);
   snprintf(path, sizeof path, "%s/%s", merge->folder, shard_files[SHARD_STUDY]);
-  if (!study_read(path, merge->study, problem, sizeof problem))
+  if (!study_read_copy(path, merge->study, problem, sizeof problem))
     return bad_shard(merge, "%s", problem);
   if (!has_digest(&merge->study->file, digest))
     return bad_shard(merge, "%s was changed after the shard was written", shard_files[SHARD_STUDY]);

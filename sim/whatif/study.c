@@ -7,6 +7,7 @@
 #include "sim/text/growing_array.h"
 #include "sim/text/text.h"
 #include "sim/whatif/question.h"
+#include "sim/whatif/study_database.h"
 #include "sim/whatif/study_title.h"
 #include <assert.h>
 #include <stdarg.h>
@@ -24,6 +25,7 @@ struct reader {
   const struct scenario_command *command; /* being read */
   struct study_part *part;                /* the range that the command is added to */
   bool in_trial;
+  bool is_copy;                           /* see study_read_copy() */
   bool horizon, above, measure, operator; /* settings already seen */
   char *error;
   size_t room;
@@ -174,7 +176,11 @@ static bool set_database(struct reader *reader, const struct words *words) {
     return bad(reader,
                "database may be given only once, before everything that changes the cluster");
   study->database = scenario_file_beside(path, words->word[1].text);
-  return study->database != NULL || bad(reader, "out of memory");
+  if (study->database == NULL)
+    return bad(reader, "out of memory");
+  size_t index = (size_t)(reader->command - study->file.commands);
+  return reader->is_copy ||
+         study_database_insert_cautions(study, index, reader->error, reader->room);
 }
 
 static bool set_operator(struct reader *reader, const struct words *words) {
@@ -213,57 +219,42 @@ static bool set_question(struct reader *reader, const struct words *words) {
                      "question patch or question year");
 }
 
-static bool add_omission(struct reader *reader, const struct words *words) {
+static bool add_omission(struct reader *reader, const struct caution_line *line) {
   struct study *study = reader->study;
-  bool off = words_is(words, 3, "off");
-  if (words->count != (off ? 4 : 3))
-    return bad(reader, "expected omitted \"VM\" \"REASON\" [off]");
   struct study_omission *grown =
       array_with_one_more(study->omissions, study->omission_count, sizeof *grown);
   if (grown == NULL)
     return bad(reader, "out of memory");
   study->omissions = grown;
   struct study_omission *made = &grown[study->omission_count++];
-  *made = (struct study_omission){text_duplicate(words->word[1].text),
-                                  text_duplicate(words->word[2].text), off};
+  *made =
+      (struct study_omission){text_duplicate(line->vm), text_duplicate(line->reason), line->off};
   return (made->name != NULL && made->reason != NULL) || bad(reader, "out of memory");
 }
 
-static bool add_doubt(struct reader *reader, const struct words *words) {
+static bool add_doubt(struct reader *reader, const struct caution_line *line) {
   struct study *study = reader->study;
-  static const char *const kinds[DOUBT_KINDS] = {"",       "migration", "placement", "memory",
-                                                 "counts", "models",    "converted"};
-  enum doubt_kind kind = DOUBT_KINDS - 1;
-  while (kind > DOUBT_GENERAL && !words_is(words, 2, kinds[kind]))
-    kind--;
-  if (words->count != (kind == DOUBT_GENERAL ? 2 : 3) || words->word[1].text[0] == '\0')
-    return bad(reader, "expected doubt \"WHAT IS NOT KNOWN\" "
-                       "[migration|placement|memory|counts|models|converted]");
   struct study_doubt *grown = array_with_one_more(study->doubts, study->doubt_count, sizeof *grown);
   if (grown == NULL)
     return bad(reader, "out of memory");
   study->doubts = grown;
   struct study_doubt *made = &grown[study->doubt_count++];
-  *made = (struct study_doubt){text_duplicate(words->word[1].text), kind};
+  *made = (struct study_doubt){text_duplicate(line->clause), line->doubt};
   return made->clause != NULL || bad(reader, "out of memory");
 }
 
-static bool set_processor_load(struct reader *reader, const struct words *words) {
-  const char *speeds = value_of(words, 2, "speeds=");
-  size_t next = speeds != NULL ? 3 : 2;
-  const char *growth = value_of(words, next, "growth=");
-  bool ok = words->count == next + (growth != NULL) &&
-            quantity_parse(words->word[1].text, QUANTITY_FACTOR, &reader->study->busy_processors) &&
-            (growth == NULL ||
-             quantity_parse(growth, QUANTITY_PERCENT, &reader->study->processor_growth));
-  char item[QUESTION_ITEM_SIZE];
-  memset(reader->study->processor_speeds, 0,
-         sizeof reader->study->processor_speeds); /* the last line counts */
-  for (size_t i = 0; ok && speeds != NULL && question_next_item(&speeds, item); i++)
-    ok =
-        i < NODES_MAX && quantity_parse(item, QUANTITY_FACTOR, &reader->study->processor_speeds[i]);
-  return ok ||
-         bad(reader, "expected processor-load PROCESSORS [speeds=FACTOR,...] [growth=PERCENT]");
+static bool add_caution(struct reader *reader, const struct words *words) {
+  struct study *study = reader->study;
+  struct caution_line line;
+  const char *problem = caution_parse(words, &line);
+  if (problem != NULL)
+    return bad(reader, "%s", problem);
+  if (line.kind != CAUTION_LOAD)
+    return line.kind == CAUTION_OMITTED ? add_omission(reader, &line) : add_doubt(reader, &line);
+  study->busy_processors = line.busy_processors; /* the last line counts */
+  study->processor_growth = line.growth;
+  memcpy(study->processor_speeds, line.speeds, sizeof line.speeds);
+  return true;
 }
 
 static const struct {
@@ -278,9 +269,9 @@ static const struct {
             {"database", true, set_database},
             {"operator", true, set_operator},
             {"question", true, set_question},
-            {"omitted", true, add_omission},
-            {"doubt", true, add_doubt},
-            {"processor-load", true, set_processor_load}};
+            {"omitted", true, add_caution},
+            {"doubt", true, add_caution},
+            {"processor-load", true, add_caution}};
 
 enum { ROWS = sizeof rows / sizeof rows[0] };
 
@@ -353,8 +344,9 @@ static bool share_trials(struct reader *reader) {
 }
 
 /* Divides the parsed file into settings, arms and trials. */
-static bool read_commands(struct study *study, char *error, size_t room) {
-  struct reader reader = {.study = study, .part = &study->common, .error = error, .room = room};
+static bool read_commands(struct study *study, bool is_copy, char *error, size_t room) {
+  struct reader reader = {
+      .study = study, .part = &study->common, .is_copy = is_copy, .error = error, .room = room};
   for (size_t i = 0; i < study->file.count; i++) {
     reader.command = &study->file.commands[i];
     if (!read_command(&reader, i))
@@ -373,14 +365,19 @@ static bool begin(const char *path, struct study *study, char *error, size_t roo
 
 bool study_read(const char *path, struct study *study, char *error, size_t room) {
   return begin(path, study, error, room) && scenario_file_read(path, &study->file, error, room) &&
-         read_commands(study, error, room);
+         read_commands(study, false, error, room);
+}
+
+bool study_read_copy(const char *path, struct study *study, char *error, size_t room) {
+  return begin(path, study, error, room) && scenario_file_read(path, &study->file, error, room) &&
+         read_commands(study, true, error, room);
 }
 
 bool study_take(const char *path, const struct text *text, struct study *study, char *error,
                 size_t room) {
   return begin(path, study, error, room) &&
          scenario_file_take(path, text_get(text), text->used, &study->file, error, room) &&
-         read_commands(study, error, room);
+         read_commands(study, false, error, room);
 }
 
 bool study_has_doubt(const struct study *study, enum doubt_kind kind) {
@@ -419,6 +416,16 @@ void study_write(const struct study *study, struct text *text) {
   }
 }
 
+void study_write_included_cautions(const struct study *study, struct text *text) {
+  struct words words;
+  for (size_t i = 0; i < study->file.count; i++) {
+    const struct scenario_command *line = &study->file.commands[i];
+    if (line->path != NULL &&
+        (words_begin(line->text, "doubt", &words) || words_begin(line->text, "omitted", &words)))
+      text_format(text, "%s\n", line->text);
+  }
+}
+
 void study_free(struct study *study) {
   for (size_t i = 0; i < study->arm_count; i++)
     free(study->arms[i].name);
@@ -439,6 +446,7 @@ void study_free(struct study *study) {
     free(study->omissions);
     free(study->assumptions);
     free(study->database);
+    free(study->database_cautions);
     free(study->path);
     scenario_file_free(&study->file);
   }

@@ -14,6 +14,7 @@
  * Commands before the first arm apply to all of them.  "trial" is what each trial does in the
  * arms above it that have no trial yet. */
 #include "model/state/cluster.h"
+#include "sim/scenario/language/caution_lines.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/text/text.h"
 #include "sim/whatif/guess.h"
@@ -43,17 +44,6 @@ struct study_omission {
   bool off; /* it was not running anyway */
 };
 
-enum doubt_kind {
-  DOUBT_GENERAL,
-  DOUBT_MIGRATION, /* it matters only to questions about live migration */
-  DOUBT_PLACEMENT, /* the hosts of the VMs are made up */
-  DOUBT_MEMORY,    /* the input has nothing else; this is its limit, not a guess */
-  DOUBT_COUNTS,    /* the same with processor counts */
-  DOUBT_MODELS,    /* and with processor models */
-  DOUBT_CONVERTED, /* the hosts do not run Hyper-V yet, so the advice has no commands */
-  DOUBT_KINDS
-};
-
 /* Something that the input leaves unknown, as a clause for the first line of the verdict. */
 struct study_doubt {
   char *clause;
@@ -70,6 +60,7 @@ struct study {
   struct scenario_file file;
   const struct study *of;   /* in a sensitivity study, the original that owns the data; else NULL */
   char *database;           /* path of the cluster database to start from, or NULL */
+  char *database_cautions;  /* the text of the commands that came from it */
   struct study_part common; /* the layout of all arms */
   struct study_arm *arms;
   size_t arm_count;
@@ -100,6 +91,10 @@ struct study {
 /* Returns false and sets `error` ("FILE:3: ...") if the file is unreadable or not a valid study. */
 bool study_read(const char *path, struct study *study, char *error, size_t room);
 
+/* Like study_read(), for a file that study_write() wrote.  That has the cautions of its database,
+ * so the database is not read. */
+bool study_read_copy(const char *path, struct study *study, char *error, size_t room);
+
 /* Like study_read(), from memory.  `path` is used for messages and includes. */
 bool study_take(const char *path, const struct text *text, struct study *study, char *error,
                 size_t room);
@@ -112,6 +107,9 @@ const char *study_arm_label(const struct study *study, size_t arm);
 
 /* Appends the comment with the study's question, and its commands, with includes expanded. */
 void study_write(const struct study *study, struct text *text);
+
+/* Appends the lines `omitted` and `doubt` that came from included files or from the database. */
+void study_write_included_cautions(const struct study *study, struct text *text);
 
 /* Whether a word in these commands matches a pattern of name_pattern_matches_any(). */
 bool study_has_word(const struct study *study, struct study_part part, const char *patterns);

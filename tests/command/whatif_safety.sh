@@ -81,7 +81,7 @@ expect 0 '^Every running VM' ask rv-vinfo.csv models.csv --mobility
 expect 0 '^3 hosts .* 40\.1 TiB of disk space, which takes 120\.4 TiB .* plus 3 drives' ask rv-vinfo.csv rv-vhost.csv --size --storage s2d
 expect 0 '^2 hosts .* 3\.2 TiB of disk space, which takes 6\.4 TiB .* two-way' ask row-per-disk.csv hosts-2.csv --size --storage s2d
 expect 0 '^2 hosts .* the disk space that the VMs need is not checked' ask one-off.csv hosts-2.csv --size --storage s2d
-expect 0 '^Not checked' ask one-off.csv hosts-2.csv --mobility --out unchecked
+expect 3 '^Not checked' ask one-off.csv hosts-2.csv --mobility --out unchecked
 expect 0 '^Not checked$' json unchecked verdict.mark
 
 # --- one meaning of N+1, and one cluster for all answers ---

@@ -27,7 +27,7 @@ table three.csv 'Server,RAM GB' HV1,128 HV2,128 HV3,128
 table sized.csv Name,ComputerName,State,MemoryAssigned 'APP,HV1,Running,8 GB'
 table sizeless.csv Name,ComputerName,State,MemoryAssigned 'APP,HV1,Running,8 GB' BIG,HV2,Running,
 table hostless.csv 'VM,Server,RAM GB' big,HV1,72 a,HV2,32 b,HV2,32 c,HV3,32 d,HV3,32
-keeps '^0 Not checked' 'sized.csv three.csv' --mobility
+keeps '^3 Not checked' 'sized.csv three.csv' --mobility
 keeps '^1 .*the hosts of 5 VMs are made up' 'hostless.csv three.csv' --patch
 keeps 'one default mirror is assumed.*the disk space' 'sizeless.csv three.csv --storage s2d' --size
 table busy.csv 'Name,MemoryCapacity,LogicalProcessorCount,CPU usage %' 'HV1,128 GB,32,60' 'HV2,128 GB,32,60' 'HV3,128 GB,32,60'

@@ -52,6 +52,15 @@ expect 0 '^Running$' say "Set-VMDvdDrive V10 -Path \$null" 'Get-VM | Where-Objec
 unpack release-0.11.0/earlier-defaults/waiting-volume
 expect 0 '^Online$' say 'advance 10s' '(Get-ClusterSharedVolume).State'
 
+# --- a database of format 3 from before the table of cautions ---
+unpack before-0.12.0/imported
+cp t.db unchanged.db
+expect 0 '^Every running VM can live-migrate' "$wsfcsim" whatif t.db --mobility --check
+expect 0 '' cmp t.db unchanged.db
+expect 0 '' say 'doubt "only the memory is known" memory'
+expect 3 '^Not checked.* only the memory is known' "$wsfcsim" whatif t.db --mobility --check
+expect 0 '' say 'advance 1h'
+
 # --- switches ---
 for name in release-0.11.0/earlier-defaults/switches before-0.12.0/switches; do
   unpack $name

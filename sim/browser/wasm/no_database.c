@@ -33,6 +33,12 @@ struct engine *store_read(const char *path, char *error, size_t room) {
   return refuse(error, room);
 }
 
+bool store_read_cautions(const char *path, struct kept_cautions *cautions, char *error,
+                         size_t room) {
+  (void)path, (void)cautions;
+  return refuse(error, room) != NULL;
+}
+
 bool store_commit(struct store *store, char *error, size_t room) {
   (void)store;
   return refuse(error, room) != NULL;

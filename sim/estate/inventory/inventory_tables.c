@@ -88,6 +88,16 @@ static bool add_table(struct planner_files *files, const char *path, struct cont
   return planner_files_add(files, &table, error);
 }
 
+/* Of the settings that the simulation ignores, the collector reads only this one. */
+static void doubt_own_periods(struct estate *estate, const struct inventory *file) {
+  for (size_t i = 0; i < inventory_count(file, "roles"); i++) {
+    const struct inventory *role = inventory_item(file, "roles", i);
+    uint32_t period =
+        (uint32_t)inventory_number(inventory_object(role, "properties"), "ResiliencyPeriod");
+    estate->guesses[GUESSED_OWN_PERIOD] += period != 0 && period != UINT32_MAX;
+  }
+}
+
 bool inventory_tables_open(struct planner_files *files, const char *path, struct estate *estate) {
   struct text *notes = &estate->notes, *error = &estate->error;
   if (!add_table(files, path, (struct content){NULL, "vms", vm_columns},
@@ -98,6 +108,7 @@ bool inventory_tables_open(struct planner_files *files, const char *path, struct
   const struct content *content = files->items[files->count - 1].content;
   text_format(notes, "%s: the VMs are placed anew, so only hosts and VMs are read\n", path);
   estate->guesses[GUESSED_PLACED_ANEW]++;
+  doubt_own_periods(estate, content->file);
   inventory_note_problems(content->file, path, notes);
   inventory_doubt_unread(estate, content->file);
   estate->pool_assumed = inventory_has_spaces_direct(content->file);

@@ -13,6 +13,7 @@
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/lab_commands.h"
 #include "sim/scenario/commands/mistaken_words.h"
+#include "sim/scenario/language/caution_lines.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/object_list.h"
 #include "sim/scenario/language/scenario_gaps.h"
@@ -609,8 +610,8 @@ static enum line_effect effect_of(const struct words *words) {
     return LINE_CHANGES; /* -Install and -AutoReboot, however they are abbreviated */
   if (words_is(words, 0, "advance") || is_cmdlet(first, "Start-Sleep"))
     return LINE_SLEEPS;
-  if (words_is(words, 0, "properties"))
-    return LINE_CHANGES; /* only a real cluster skips it */
+  if (words_is(words, 0, "properties") || caution_kind_of(words) != CAUTION_NONE)
+    return LINE_CHANGES; /* only a real cluster skips them */
   if (words_is(words, 0, "check"))
     return LINE_READS;
   enum command_reach reach = reach_of(words);

@@ -1,6 +1,7 @@
 /* The state of a running scenario, and helpers for command handlers. */
 #include "sim/scenario/language/scenario_state.h"
 #include "sim/requests/server_names.h"
+#include "sim/requests/world_cautions.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -24,6 +25,7 @@ void scenario_release(struct scenario *scenario) {
   text_free(&scenario->output);
   text_free(&scenario->unread);
   text_free(&scenario->note);
+  string_list_free(&scenario->early_cautions);
   gap_record_clear(&scenario->gaps);
 }
 
@@ -121,21 +123,34 @@ struct world *scenario_new_world(const struct scenario *scenario) {
   return world;
 }
 
+static struct world *new_world_with_cautions(const struct scenario *scenario) {
+  struct world *world = scenario_new_world(scenario);
+  const struct string_list *lines = &scenario->early_cautions;
+  for (const char *line = NULL; world != NULL && (line = string_list_next(lines, line)) != NULL;)
+    if (!world_add_caution(world, line)) {
+      world_destroy(world);
+      return NULL;
+    }
+  return world;
+}
+
 bool scenario_need_world(struct scenario *scenario) {
   const struct scenario_options *options = scenario->options;
   char error[400];
   if (scenario->world != NULL || options->elsewhere != NULL)
     return true;
-  struct world *world = scenario_new_world(scenario);
+  struct world *world = new_world_with_cautions(scenario);
   if (world == NULL)
     return scenario_bad(scenario, 1, "out of memory");
   if (scenario->blank != NULL) {
+    bool is_restored = world_restore(scenario->blank, world);
+    world_destroy(world);
+    if (!is_restored)
+      return scenario_bad(scenario, 1, "out of memory");
     scenario->world = scenario->blank;
     scenario->blank = NULL;
     scenario->backend = sim_backend_open(scenario->world);
-    (void)world_restore(scenario->world, world); /* an empty one needs no memory */
     scenario_mark(scenario, scenario->current, 0);
-    world_destroy(world);
     return true;
   }
   if (options->database != NULL && !world_save_in(world, options->database, options->replace,

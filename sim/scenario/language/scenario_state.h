@@ -14,6 +14,7 @@
 #include "sim/scenario/language/scenario_options.h"
 #include "sim/scenario/language/typed_answer.h"
 #include "sim/scenario/language/words.h"
+#include "sim/text/string_list.h"
 #include "sim/text/text.h"
 
 enum { SCENARIO_NAME_UNITS = 160, PIPELINE_MAX = 1024, SCENARIO_WAIT_MAX_HOURS = 24 };
@@ -81,6 +82,7 @@ struct scenario {
   struct text output;
   struct text unread; /* what a cluster did not tell (reading/unread.h), a line each */
   struct text note;   /* why the last line, an assertion, may not mean what it seems to */
+  struct string_list early_cautions; /* lines such as `doubt` that came before the world */
   bool reads_listed;  /* only objects that the cluster listed are read: they must be there */
   bool reads_ahead;   /* a check may name an object that does not exist yet */
   struct table *rows; /* of a cmdlet that works on several objects, one by one; else NULL */

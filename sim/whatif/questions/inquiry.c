@@ -9,6 +9,7 @@
 #include "sim/whatif/questions/obstacle.h"
 #include "sim/whatif/questions/spaces_direct.h"
 #include "sim/whatif/questions/trouble.h"
+#include "sim/whatif/study_cautions.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -18,11 +19,6 @@ void inquiry_commands(const struct study *study, struct study_part part, struct 
   for (size_t i = part.first; i < part.first + part.count; i++)
     if (!study_is_setting(study->file.commands[i].text))
       text_format(text, "%s\n", study->file.commands[i].text);
-}
-
-static bool runs_after_all(const struct cluster *cluster, const char *name) {
-  uint32_t vm = cluster_find(cluster, OBJECT_VM, name);
-  return vm != CLUSTER_NONE && capacity_vm_runs(cluster, vm);
 }
 
 /* Reports the omissions from `first` on that have its reason.  Returns the next one. */
@@ -35,7 +31,7 @@ static size_t report_omitted(const struct study *study, const struct cluster *cl
   for (; end < study->omission_count && omitted[end].off == omitted[first].off &&
          strcmp(omitted[end].reason, omitted[first].reason) == 0;
        end++)
-    if (!runs_after_all(cluster, omitted[end].name))
+    if (!study_omission_is_void(&omitted[end], cluster))
       string_list_add(&names, omitted[end].name);
   size_t count = wording_list_length(&names);
   if (count == 0 && !names.items.failed)
@@ -78,6 +74,19 @@ static void add_doubts(const struct study *study, bool of_migration, struct verd
     verdict->doubtful = verdict->doubtful || doubt->kind < DOUBT_MEMORY;
     verdict->placement_made_up = verdict->placement_made_up || doubt->kind == DOUBT_PLACEMENT;
   }
+}
+
+static void doubt_ignored_settings(struct inquiry *inquiry, const struct cluster *cluster) {
+  struct verdict *verdict = inquiry->verdict;
+  struct difference_set settings = differences_that_matter(cluster, &inquiry->ignored);
+  struct text clause = {0};
+  if (settings.count == 0)
+    return;
+  study_cautions_name_ignored(settings, &clause);
+  verdict_doubt(verdict, "%s", text_get(&clause));
+  verdict->doubts.items.failed = verdict->doubts.items.failed || clause.failed;
+  verdict->incomplete_input = true;
+  text_free(&clause);
 }
 
 static uint32_t count_below_demand(const struct cluster *before, const struct cluster *after) {
@@ -159,6 +168,7 @@ bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char
   text_add(&verdict->headline, verdict->negative ? " For the other VMs:" : "");
   verdict->converted = study_has_doubt(study, DOUBT_CONVERTED);
   add_doubts(study, false, verdict);
+  doubt_ignored_settings(inquiry, start);
   trouble_doubt(start, verdict);
   trouble_list_repairs(start, &inquiry->repairs);
   capacity_describe(start, starts_off_vms, inquiry_knows_processors(inquiry), verdict);
@@ -242,10 +252,12 @@ struct world *inquiry_prepare(struct inquiry *inquiry, const char *commands) {
   if (all.failed)
     (void)sandbox_fail(&inquiry->sandbox, "out of memory");
   struct world *world = sandbox_derive(&inquiry->sandbox, inquiry->base, text_get(&all));
-  if (world == NULL)
+  if (world == NULL) {
     (void)sandbox_fail(&inquiry->sandbox, inquiry->sandbox.error);
-  else
+  } else {
     report_stopped(inquiry, world_cluster(world));
+    doubt_ignored_settings(inquiry, world_cluster(world)); /* an arm can set more of them */
+  }
   text_free(&all);
   return world;
 }

@@ -2,6 +2,7 @@
 #define SIM_WHATIF_QUESTIONS_INQUIRY_H
 /* What every question needs to reach its verdict: the user's cluster and a sandbox.  A verdict is
  * derived from the study alone, so it is the same for any number of jobs and shards. */
+#include "sim/requests/world_differences.h"
 #include "sim/whatif/findings.h"
 #include "sim/whatif/questions/sandbox.h"
 #include "sim/whatif/verdict.h"
@@ -9,10 +10,11 @@
 struct inquiry {
   const struct study *study;
   struct verdict *verdict;
-  struct world *base;      /* the cluster as the user described it */
-  struct text preparation; /* commands between `base` and the arms */
-  struct text repairs;     /* see trouble_list_repairs() */
-  struct sandbox sandbox;  /* has the error */
+  struct world *base;            /* the cluster as the user described it */
+  struct text preparation;       /* commands between `base` and the arms */
+  struct text repairs;           /* see trouble_list_repairs() */
+  struct difference_set ignored; /* the settings that the verdict names as ignored */
+  struct sandbox sandbox;        /* has the error */
 };
 
 /* Describes the cluster, and begins the headline with the VMs that were left out.  `preparation` is

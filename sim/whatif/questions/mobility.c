@@ -233,7 +233,7 @@ static void confirm(struct inquiry *inquiry, const struct world *ready, const ch
   if (has_problems(&after)) {
     text_add(&line, "After these commands, in the simulation, still ");
     say_problems(&after, inquiry->verdict, &line);
-  } else if (inquiry->study->doubt_count > 0) {
+  } else if (inquiry->study->doubt_count > 0 || inquiry->ignored.count > 0) {
     text_add(&line, "After these commands the simulation finds no obstacle. That is no "
                     "confirmation, because of the cautions.");
   } else {

@@ -63,6 +63,13 @@ static int print_cluster(const struct planning *planning) {
   return EXIT_AS_EXPECTED;
 }
 
+int question_output_check(const struct verdict *verdict) {
+  enum verdict_mark mark = verdict_mark(verdict);
+  return mark == MARK_PROBLEM       ? EXIT_DIFFERENCE
+         : mark == MARK_NOT_CHECKED ? EXIT_PARTIAL
+                                    : EXIT_AS_EXPECTED;
+}
+
 static int report(const struct findings *findings, const struct study_order *order) {
   struct text answer = {0};
   int end = answer_print(findings, &answer) ? EXIT_AS_EXPECTED : complain("whatif: out of memory");
@@ -71,8 +78,7 @@ static int report(const struct findings *findings, const struct study_order *ord
   if (end == EXIT_AS_EXPECTED && order->out != NULL)
     end = study_folder_write(order, findings);
   text_free(&answer);
-  return end == EXIT_AS_EXPECTED && order->check && findings->verdict->negative ? EXIT_DIFFERENCE
-                                                                                : end;
+  return end == EXIT_AS_EXPECTED && order->check ? question_output_check(findings->verdict) : end;
 }
 
 int question_output_search(const struct short_question *question, struct study_order *order) {

@@ -3,8 +3,10 @@
 #include "sim/whatif/answer.h"
 #include "sim/whatif/caveats.h"
 #include "sim/whatif/questions/inquiry.h"
+#include "sim/whatif/study_cautions.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
+#include "tools/command/whatif/question_output.h"
 #include "tools/command/whatif/study_folder.h"
 #include "tools/command/whatif/study_precision.h"
 #include "tools/command/whatif/study_progress.h"
@@ -174,6 +176,8 @@ int study_report(const struct study_order *order, const struct study *study,
   size_t wanted = findings->asked.trials;
   findings_cut(findings);
   judge(findings, &judgement);
+  if (findings->verdict == NULL && study_result_completed(&findings->asked) > 0)
+    study_cautions_find(study, &findings->cautions);
   trial_story_find_accounts(study, findings);
   int end = write_study_report(order, findings, wanted);
   if (end == EXIT_AS_EXPECTED && caveats_fail_study(&findings->asked))
@@ -181,8 +185,7 @@ int study_report(const struct study_order *order, const struct study *study,
   if (end == EXIT_AS_EXPECTED && order->check)
     end = findings->verdict == NULL
               ? complain("whatif: --check: this study has no verdict to check")
-          : findings->verdict->negative ? EXIT_DIFFERENCE
-                                        : end;
+              : question_output_check(findings->verdict);
   findings->verdict = NULL;
   verdict_free(&judgement.verdict);
   return end;
