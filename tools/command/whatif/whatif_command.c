@@ -262,7 +262,13 @@ static int run_for_cluster(struct whatif *whatif, const char *name, unsigned num
   return end;
 }
 
-/* A repeated name answers for each of its clusters, with the highest of their exit codes. */
+/* "Not checked" for one cluster must not hide a negative verdict or an error of another. */
+static int worse_exit_code(int one, int other) {
+  int higher = one > other ? one : other, lower = one > other ? other : one;
+  return higher == EXIT_PARTIAL && lower != EXIT_AS_EXPECTED ? lower : higher;
+}
+
+/* A repeated name answers for each of its clusters, with the worst of their exit codes. */
 static int run_for_each_cluster(struct whatif *whatif) {
   int end = run(whatif);
   unsigned number = 0;
@@ -275,8 +281,7 @@ static int run_for_each_cluster(struct whatif *whatif) {
       end = complain("whatif: out of memory");
       break;
     }
-    int own = run_for_cluster(whatif, name, ++number);
-    end = own > end ? own : end;
+    end = worse_exit_code(end, run_for_cluster(whatif, name, ++number));
     name = string_list_next(&names, name); /* skips its numbers of VMs and hosts */
   }
   string_list_free(&names);
