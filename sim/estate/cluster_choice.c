@@ -10,7 +10,8 @@ struct choice {
   struct cluster_list list;
   struct given_names chosen; /* none takes all rows */
   size_t chosen_hosts;
-  bool keeps_hosts; /* the hosts are new ones for the chosen VMs */
+  bool skips_standalone; /* the hosts that a column calls so */
+  bool keeps_hosts;      /* the hosts are new ones for the chosen VMs */
 };
 
 enum membership { IN_CHOSEN, IN_OTHER, IN_NONE, MEMBERSHIPS };
@@ -132,6 +133,26 @@ static enum membership membership_by_name(const struct choice *choice,
   return at == list->count || list->items[at].chosen ? IN_CHOSEN : IN_OTHER;
 }
 
+static bool has_flag(const struct estate_row *row, enum estate_field field, bool wanted) {
+  char word[PLANNER_VALUE_ROOM];
+  uint64_t flag = 0;
+  estate_field(row, field, word);
+  return cell_word_find(WORD_BOOLEAN, word, &flag) && flag == wanted;
+}
+
+static bool is_called_standalone(const struct estate_row *row) {
+  return row->source->columns.rows == ROWS_HOSTS &&
+         (has_flag(row, FIELD_CLUSTERED, false) || has_flag(row, FIELD_STANDALONE, true));
+}
+
+/* If all hosts are standalone, or the VMs are placed anew, the question is about a new cluster. */
+static bool has_standalone_beside_nodes(struct estate_reading *reading) {
+  bool has_standalone = false, has_other = false;
+  for (struct estate_row row = {.reading = reading}; estate_next_row(&row, ROWS_HOSTS);)
+    *(is_called_standalone(&row) ? &has_standalone : &has_other) = true;
+  return has_standalone && has_other && !estate_places(reading->estate->options);
+}
+
 /* A host with an empty cell is a standalone one, if the column has clusters in other rows. */
 static void sort_hosts(const struct choice *choice, struct name_set sets[MEMBERSHIPS]) {
   bool hosts_name_clusters = false;
@@ -144,7 +165,8 @@ static void sort_hosts(const struct choice *choice, struct name_set sets[MEMBERS
       enum membership membership = membership_by_name(choice, &row);
       host_of(&row, host);
       bool standalone =
-          rows == ROWS_HOSTS && hosts_name_clusters && estate_has(&row, FIELD_CLUSTER);
+          (rows == ROWS_HOSTS && hosts_name_clusters && estate_has(&row, FIELD_CLUSTER)) ||
+          (choice->skips_standalone && is_called_standalone(&row));
       if (host[0] != '\0' && (membership != IN_NONE || standalone))
         name_set_add_host(&sets[membership], host);
     }
@@ -240,7 +262,9 @@ bool estate_choose_cluster(struct estate_reading *reading) {
   choice->reading = reading;
   cluster_list_read(&choice->list, reading);
   list_clusters(choice, false);
-  bool ok = choose(choice) && (choice->chosen.count == 0 || skip_others(choice));
+  choice->skips_standalone = has_standalone_beside_nodes(reading);
+  bool ok = choose(choice) &&
+            ((choice->chosen.count == 0 && !choice->skips_standalone) || skip_others(choice));
   if (ok && (choice->chosen.count == 1 || choice->list.count == 1))
     name_cluster(reading->estate,
                  choice->chosen.count > 0 ? choice->chosen.name[0] : choice->list.items[0].name);

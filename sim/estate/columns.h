@@ -46,6 +46,7 @@ enum estate_field {
   FIELD_START_ACTION,
   FIELD_START_DELAY,
   FIELD_CLUSTERED,
+  FIELD_STANDALONE,
   FIELD_CLUSTER,
   FIELD_DATACENTER, /* these two tell clusters of vSphere apart */
   FIELD_VCENTER,

@@ -89,6 +89,15 @@ void estate_disagree(struct estate_reading *reading, struct estate_cell cell,
   record_fault(reading, &bad);
 }
 
+void estate_miss_row(struct estate_reading *reading, struct estate_cell cell,
+                     const struct estate_source *other) {
+  struct bad_cell bad = {.cell = cell, .other = {other, 0, COLUMN_NONE}};
+  quote_cell(cell, &bad.message);
+  text_format(&bad.message, " has no clustered VM, and is not among the hosts of %s",
+              other->file->path);
+  record_fault(reading, &bad);
+}
+
 static void advise_on_disagreement(const struct bad_cell *bad, struct text *line) {
   const struct planner_file *file = bad->cell.source->file, *other = bad->other.source->file;
   if (file != other) {

@@ -102,15 +102,15 @@ static bool is_taken(const struct estate *estate, const char *name) {
 }
 
 /* Hyper-V and VMware allow VMs of the same name, but a cluster's roles need different ones. */
-static void give_name(const struct estate *estate, const char *name, size_t row,
-                      char out[NAME_BYTES_MAX]) {
+static void give_name(const struct estate *estate, const char *name, char out[NAME_BYTES_MAX]) {
   enum { TRIES = 20, KEPT = GROUP_NAME_UNITS_MAX - 12 };
   size_t length = strlen(name);
   memcpy(out, name, length + 1);
   length = length < KEPT ? length : KEPT;
   while ((name[length] & 0xC0) == 0x80) /* inside a character */
     length--;
-  for (size_t number = 2; is_taken(estate, out); number += number == TRIES ? row : 1)
+  for (size_t number = 2; is_taken(estate, out);
+       number += number == TRIES ? estate->machine_names.count : 1) /* skips the taken numbers */
     (void)snprintf(out + length, NAME_BYTES_MAX - length, " (%zu)", number);
 }
 
@@ -133,7 +133,7 @@ static int compare_claims(const void *left, const void *right) {
 static bool name_machine(const struct listed_machine *listed, struct remarks *remarks) {
   struct estate *estate = listed->row.reading->estate;
   struct estate_machine *machine = &estate->machines[listed->built];
-  give_name(estate, listed->name, listed->row.index, machine->name);
+  give_name(estate, listed->name, machine->name);
   if (strcmp(listed->name, machine->name) != 0)
     string_list_add(&remarks->renamed, machine->name);
   return name_index_add(&estate->machine_names, machine->name, listed->built);

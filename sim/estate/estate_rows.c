@@ -68,6 +68,10 @@ bool estate_row_tells_more(const struct estate_row *row, const struct estate_row
                                row->source->file->column_count > other->source->file->column_count);
 }
 
+uint64_t estate_table_bit(const struct estate_row *row) {
+  return UINT64_C(1) << (row->source - row->reading->sources) % 64;
+}
+
 size_t estate_count_rows(const struct estate_reading *reading, enum estate_rows rows) {
   size_t count = 0;
   for (size_t i = 0; i < reading->estate->file_count; i++)

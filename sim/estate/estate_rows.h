@@ -77,6 +77,9 @@ enum estate_field estate_field_in(const struct estate_source *source, size_t col
 /* Of two rows about one object, whether the first has more for the checks that read only one. */
 bool estate_row_tells_more(const struct estate_row *row, const struct estate_row *other);
 
+/* The row's table as a member of a set.  From the 65th, tables share their bits. */
+uint64_t estate_table_bit(const struct estate_row *row);
+
 /* The number of rows in the tables of this kind, including skipped ones. */
 size_t estate_count_rows(const struct estate_reading *reading, enum estate_rows rows);
 
@@ -112,6 +115,10 @@ void estate_unknown_word(struct estate_reading *reading, struct estate_cell cell
 /* Records that two cells contradict each other about the VM or host `name`. */
 void estate_disagree(struct estate_reading *reading, struct estate_cell cell,
                      struct estate_cell other, const char *name);
+
+/* Records that a host without a clustered VM is not in another list of the same hosts. */
+void estate_miss_row(struct estate_reading *reading, struct estate_cell cell,
+                     const struct estate_source *other);
 
 /* Moves the recorded faults to estate->error.  Returns true if there are none. */
 bool estate_report_faults(struct estate_reading *reading);

@@ -2,6 +2,7 @@
 #include "model/hardware/item.h"
 #include "sim/estate/host_names.h"
 #include "sim/estate/host_state.h"
+#include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -68,7 +69,12 @@ static void read_own_row(const struct estate_row *row, struct listed_host *liste
   (void)estate_count(row, FIELD_SLOTS, VMS_PER_NODE_MAX, &slots);
   facts_add(&listed->facts, row, FIELD_SLOTS, slots);
   estate_field(row, FIELD_CLUSTER, cluster);
-  listed->is_member = listed->is_member || cluster[0] != '\0';
+  /* A figure about the cluster has its name too. */
+  if (cluster[0] != '\0' && strchr(listed->host.listed, ' ') == NULL &&
+      !host_name_matches(cluster, listed->host.listed) &&
+      !cell_word_is(WORD_FIGURE, listed->host.listed))
+    listed->is_member = true;
+  listed->tables = estate_table_bit(row);
 }
 
 /* 0 if the cell has no size. */
@@ -124,6 +130,7 @@ static void join_host(struct listed_host *listed, const struct listed_host *more
     estate_disagree(listed->row.reading, found.cell, found.other, host->listed);
   facts_join(&listed->facts, &more->facts, ROUNDING_DOWN);
   listed->is_member = listed->is_member || more->is_member;
+  listed->tables |= more->tables;
   listed->has_alarm = listed->has_alarm || more->has_alarm;
   listed->has_wrong_memory = listed->has_wrong_memory || more->has_wrong_memory;
   if (more->row.source->columns.rows != listed->row.source->columns.rows)
@@ -140,6 +147,16 @@ static void join_host(struct listed_host *listed, const struct listed_host *more
   }
   if (estate_row_tells_more(&more->row, &listed->row))
     listed->row = more->row;
+}
+
+static void add_listed(struct host_joining *joining, const struct listed_host *read) {
+  struct estate_reading *reading = joining->reading;
+  assert(reading->hosts != NULL);
+  struct listed_host *listed = &reading->hosts[reading->host_count];
+  *listed = *read;
+  listed->namesake = name_index_find(&joining->names, read->host.name);
+  if (!name_index_add(&joining->names, listed->host.name, reading->host_count++))
+    joining->has_failed = true;
 }
 
 /* With a list of hosts, a VM's row adds no host: estate_host_of() has the rules for its name. */
@@ -161,11 +178,7 @@ static void take_host_row(struct host_joining *joining, const struct estate_row 
   } else if (reading->host_count == LISTED_HOSTS_MAX) {
     (void)estate_wrong(row, FIELD_NONE, "expected at most %d hosts", LISTED_HOSTS_MAX);
   } else if (is_own_row || !joining->has_list) {
-    listed = &reading->hosts[reading->host_count];
-    *listed = read;
-    listed->namesake = name_index_find(&joining->names, read.host.name);
-    if (!name_index_add(&joining->names, listed->host.name, reading->host_count++))
-      joining->has_failed = true;
+    add_listed(joining, &read);
   } else if (facts_value(&read.facts, FIELD_STATE, ESTATE_HOST_UP) != ESTATE_HOST_UP) {
     (void)estate_wrong(row, FIELD_HOST,
                        "this host is not up, and the host files lack it: add it with this name");
@@ -233,16 +246,20 @@ static void settle_host(struct listed_host *listed) {
 /* Where only trouble is written down, an empty cell means that there is none. */
 static void doubt_states(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
-  size_t unstated = 0, up = 0;
+  struct string_list unstated = {0};
+  size_t up = 0;
   for (const struct listed_host *listed = reading->hosts;
        listed < reading->hosts + reading->host_count; listed++) {
     uint64_t state = facts_value(&listed->facts, FIELD_STATE, ESTATE_UNSAID);
-    unstated += state == ESTATE_UNSAID;
+    if (state == ESTATE_UNSAID)
+      string_list_add(&unstated, listed->host.name);
     up += state == ESTATE_HOST_UP;
     if (listed->has_alarm && state == ESTATE_HOST_UP)
       estate_guess_about(estate, GUESSED_UNHEALTHY, "%s has an alarm", listed->host.listed);
   }
-  estate->guesses[GUESSED_HOST_STATE] = up > 0 ? unstated : 0;
+  if (up > 0)
+    estate_guess_about_names(estate, GUESSED_HOST_STATE, &unstated);
+  string_list_free(&unstated);
 }
 
 bool host_rows_read(struct estate_reading *reading) {

@@ -15,6 +15,7 @@ struct listed_host {
   struct estate_row row;   /* the one that tells most; that of a VM if the host has none */
   struct stated_facts facts;
   size_t namesake; /* an earlier host with this name in another domain, or NAME_INDEX_NONE */
+  uint64_t tables; /* that have a row of its own; see estate_table_bit() */
   bool is_member;  /* a row gives it a state or a cluster */
   bool has_alarm, has_wrong_memory;
 };

@@ -112,7 +112,7 @@ static void read_machine_row(const struct estate_row *row, struct listed_machine
 
 /* --- two VMs, or one --- */
 
-/* A table's only size must be the startup memory or the assigned memory of another table. */
+/* A table's only size must be the startup, assigned or maximum memory of another table. */
 static bool only_size_contradicts(const struct stated_facts *facts,
                                   const struct stated_facts *others, struct contradiction *found) {
   const struct stated_fact *size = facts_find(facts, FIELD_MEMORY);
@@ -120,6 +120,7 @@ static bool only_size_contradicts(const struct stated_facts *facts,
   const struct stated_fact *assigned = facts_find(others, FIELD_ASSIGNED);
   assigned = assigned != NULL && assigned->value > 0 ? assigned : NULL;
   if (size == NULL || (startup == NULL && assigned == NULL) ||
+      facts_sizes_agree(size->value, facts_value(others, FIELD_MAXIMUM, 0)) ||
       (startup != NULL && facts_sizes_agree(size->value, startup->value)) ||
       (assigned != NULL && facts_sizes_agree(size->value, assigned->value)))
     return false;
@@ -195,7 +196,7 @@ static bool take_machine_row(const struct estate_row *row) {
                                   .host_row = *row,
                                   .last_row = *row,
                                   .disk = ESTATE_UNSAID,
-                                  .tables = UINT64_C(1) << (row->source - reading->sources) % 64,
+                                  .tables = estate_table_bit(row),
                                   .namesake = NAME_INDEX_NONE,
                                   .built = NAME_INDEX_NONE};
   estate_field(row, FIELD_NAME, name);

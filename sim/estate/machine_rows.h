@@ -13,7 +13,7 @@ struct listed_machine {
    * assigned one. */
   struct stated_facts facts;
   uint64_t disk, disk_in_table; /* the most that a table gives, and the sum in that of `last_row` */
-  uint64_t tables;              /* a bit for each that lists it; from the 65th, they share bits */
+  uint64_t tables;              /* that list it; see estate_table_bit() */
   uint32_t host_hash;           /* of the name without its domain; 0 if it has no host */
   size_t namesake;              /* the next VM with this name, or NAME_INDEX_NONE */
   size_t built;                 /* its index in estate->machines, or NAME_INDEX_NONE */

@@ -9,7 +9,8 @@
 enum evidence {
   EVIDENCE_NONE,
   EVIDENCE_OF_HOST, /* it has a VM */
-  EVIDENCE_OF_NODE  /* it has a clustered VM, a role, a state or a cluster */
+  EVIDENCE_OF_ROW,  /* it has a state or a cluster */
+  EVIDENCE_OF_NODE  /* it has a clustered VM or a role */
 };
 
 struct hosts_in_use {
@@ -38,9 +39,11 @@ static enum evidence evidence_of(const struct estate *estate, const struct liste
                                  const struct hosts_in_use *used) {
   size_t index = estate_find_host(estate, listed->host.listed);
   const char *alias = index == NAME_INDEX_NONE ? "" : estate->hosts[index].used_as;
-  if (listed->is_member || name_set_has_host(&used->with_role, listed->host.listed) ||
+  if (name_set_has_host(&used->with_role, listed->host.listed) ||
       name_set_has_host(&used->with_role, alias))
     return EVIDENCE_OF_NODE;
+  if (listed->is_member)
+    return EVIDENCE_OF_ROW;
   return listed->row.source->columns.rows != ROWS_HOSTS ||
                  name_set_has_host(&used->with_machine, listed->host.listed) ||
                  name_set_has_host(&used->with_machine, alias)
@@ -72,6 +75,41 @@ static bool resembles_a_host(const struct estate_reading *reading, const struct 
   return false;
 }
 
+/* Returns a list of hosts that lacks this one, or NULL: the one that shares most hosts with its
+ * own lists.  Get-VMHost cannot list a host that is down. */
+static const struct estate_source *find_list_without(struct estate_reading *reading,
+                                                     const struct listed_host *listed,
+                                                     size_t *shared) {
+  const struct estate_source *found = NULL;
+  for (size_t i = 0; i < reading->estate->file_count; i++) {
+    const struct estate_row row = {reading, &reading->sources[i], 0};
+    size_t count = 0;
+    if (row.source->columns.rows != ROWS_HOSTS || (listed->tables & estate_table_bit(&row)) != 0 ||
+        listed->tables == 0 || listed->host.state >= ESTATE_HOST_UNREACHABLE ||
+        estate_rows_read(row.source) == 0)
+      continue;
+    for (size_t k = 0; k < reading->host_count; k++)
+      count += (reading->hosts[k].tables & listed->tables) != 0 &&
+               (reading->hosts[k].tables & estate_table_bit(&row)) != 0;
+    if (found == NULL || count > *shared) {
+      found = row.source;
+      *shared = count;
+    }
+  }
+  return found;
+}
+
+/* Last year's list has a host that is gone, and the list of nodes lacks a standalone one.  Returns
+ * true if another list lacks the host, but may be about other hosts. */
+static bool compare_lists(struct estate_reading *reading, const struct listed_host *listed) {
+  size_t shared = 0;
+  const struct estate_source *other = find_list_without(reading, listed, &shared);
+  if (other == NULL || shared < 2)
+    return other != NULL;
+  estate_miss_row(reading, estate_cell_of(&listed->row, FIELD_NAME), other);
+  return false;
+}
+
 static void check_rows(struct estate_reading *reading, const struct hosts_in_use *used) {
   const struct listed_host *hosts = reading->hosts, *end = hosts + reading->host_count;
   struct string_list doubted = {0};
@@ -84,14 +122,17 @@ static void check_rows(struct estate_reading *reading, const struct hosts_in_use
   for (const struct listed_host *listed = hosts; listed < end && (has_working || has_pattern);
        listed++) {
     enum evidence evidence = evidence_of(reading->estate, listed, used);
-    if (evidence == EVIDENCE_OF_NODE)
+    bool is_missed = evidence != EVIDENCE_OF_NODE && !reading->estate->options->place &&
+                     compare_lists(reading, listed);
+    if (evidence == EVIDENCE_OF_NODE || (evidence == EVIDENCE_OF_ROW && !is_missed))
       continue;
     bool resembles =
-        evidence == EVIDENCE_OF_HOST || resembles_a_host(reading, listed, used, has_working);
+        evidence != EVIDENCE_NONE || resembles_a_host(reading, listed, used, has_working);
     if (!resembles && listed->host.processors == ESTATE_UNSAID)
       (void)estate_wrong(&listed->row, FIELD_NAME,
                          "expected a host, but the row has no VM, state or processors, and is "
-                         "unlike the hosts in its name and size; remove it, or give it a State");
+                         "unlike the hosts in its name and size; remove the row, or if it is a "
+                         "host, give it a State");
     else if (has_working || !resembles)
       string_list_add(&doubted, listed->host.name);
   }

@@ -69,6 +69,7 @@ void planner_file_close(struct planner_file *file) {
   assert(file != NULL);
   if (file->content != NULL)
     file->format->close(file);
+  string_list_free(&file->title);
   string_list_free(&file->errors);
   *file = (struct planner_file){0};
 }

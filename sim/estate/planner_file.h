@@ -37,6 +37,7 @@ struct planner_file {
   const char *element;                /* what messages call a row, such as "VM"; NULL until known */
   const struct given_names *meanings; /* of columns, as in estate_options; or NULL */
   const char *ignored;                /* why the table is not read; NULL if it is */
+  struct string_list title;           /* the cells above the header */
   struct string_list errors;          /* the lines of the error that are about this table */
 };
 

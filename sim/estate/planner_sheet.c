@@ -61,6 +61,14 @@ static bool find_header(struct planner_file *file) {
   return false;
 }
 
+static void take_header_and_title(struct planner_file *file) {
+  const struct sheet *sheet = sheet_of(file);
+  (void)find_header(file);
+  for (size_t row = 0; row < sheet->head; row++)
+    for (size_t column = 0; column < sheet->rows[row].count; column++)
+      string_list_add(&file->title, sheet_cell(sheet, row, column));
+}
+
 bool planner_csv_parse(const char *path, const struct table_file *table,
                        const struct given_names *meanings, struct planner_file *file,
                        struct text *error) {
@@ -74,7 +82,7 @@ bool planner_csv_parse(const char *path, const struct table_file *table,
     planner_file_close(file);
     return false;
   }
-  (void)find_header(file);
+  take_header_and_title(file);
   return true;
 }
 
@@ -134,7 +142,7 @@ static bool read_sheet(const struct opening *opening, size_t index, bool is_want
   sheet_free(sheet);
   if (!workbook_read_sheet(opening->workbook, index, rows, sheet))
     return false;
-  (void)find_header(file);
+  take_header_and_title(file);
   return true;
 }
 

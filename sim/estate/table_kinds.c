@@ -142,6 +142,9 @@ static void sort_machines_from_hosts(struct sorting *sorting) {
       continue;
     if (header->machines_or_hosts && table_names_hosts(&estate->files[i], header, &sorting->names))
       take_columns(sorting, i, ROWS_HOSTS);
+    else if (is_open(sorting, i) &&
+             table_names_machines(&estate->files[i], header, &sorting->names))
+      take_columns(sorting, i, ROWS_MACHINES);
     else if (is_open(sorting, i))
       take_columns(sorting, i, rows_by_path(estate->files[i].path));
     undecided += is_open(sorting, i);
@@ -254,7 +257,7 @@ static bool collect_names(struct sorting *sorting, bool owners) {
   for (size_t i = 0; i < sorting->reading->estate->file_count; i++) {
     const struct estate_source *source = &sorting->reading->sources[i];
     const struct estate_header *header = &sorting->headers[i];
-    if (source->columns.rows == ROWS_MACHINES && !owners)
+    if (source->columns.rows == ROWS_MACHINES)
       add_names(source, &source->columns, FIELD_NAME, false, &names->machines);
     if (source->columns.rows == ROWS_HOSTS)
       add_names(source, &source->columns, FIELD_NAME, true, &names->hosts);

@@ -18,7 +18,7 @@ bool table_header_suggests_memory(const char *header) {
                                  "vram ramgb rammb ramgib rammib");
 }
 
-static bool has_header(const struct planner_file *file, const char *parts) {
+bool table_has_header(const struct planner_file *file, const char *parts) {
   for (size_t column = 0; column < file->column_count; column++)
     if (header_contains(file->format->column(file, column), parts))
       return true;
@@ -53,7 +53,7 @@ static bool has_name(const struct planner_file *file, const struct estate_column
 
 static bool has_sign_of_others(const struct planner_file *file,
                                const struct estate_header *header) {
-  return has_header(file, HEADERS_OF_OTHERS) ||
+  return table_has_header(file, HEADERS_OF_OTHERS) ||
          has_name(file, &header->as[ROWS_GROUPS], NAMES_OF_OTHERS);
 }
 
@@ -63,6 +63,17 @@ bool table_names_hosts(const struct planner_file *file, const struct estate_head
   for (size_t row = 0; row < file->row_count; row++) {
     read_name(file, &header->as[ROWS_HOSTS], row, name);
     if (name_set_has_host(&names->hosts, name))
+      return true;
+  }
+  return false;
+}
+
+bool table_names_machines(const struct planner_file *file, const struct estate_header *header,
+                          const struct listed_names *names) {
+  char name[PLANNER_VALUE_ROOM];
+  for (size_t row = 0; row < file->row_count; row++) {
+    read_name(file, &header->as[ROWS_MACHINES], row, name);
+    if (name_set_has(&names->machines, name))
       return true;
   }
   return false;

@@ -16,6 +16,13 @@ struct listed_names {
 /* Whether a header can be that of memory, in a table that is not understood. */
 bool table_header_suggests_memory(const char *header);
 
+/* `parts` is as for header_contains(). */
+bool table_has_header(const struct planner_file *file, const char *parts);
+
+/* Whether its column of names has a VM that other tables know. */
+bool table_names_machines(const struct planner_file *file, const struct estate_header *header,
+                          const struct listed_names *names);
+
 /* Whether its column of names has a host that other tables know. */
 bool table_names_hosts(const struct planner_file *file, const struct estate_header *header,
                        const struct listed_names *names);

@@ -9,6 +9,12 @@
 
 #define BETWEEN_WORDS " \t\r\n,;:!?()[]/\"'"
 
+/* Parts of headers, as for header_contains(): about a host as a whole, or about something on it. */
+#define HEADERS_OF_STATES "state$ status$ health condition zustand ^ping ^power$ lifecycle"
+#define HEADERS_OF_PARTS                                                                           \
+  "job backup patch update licen warranty garantie certificate compliance ntp agent adapter ^nic " \
+  "interface linkspeed ^port switch ^service$ servicename ^dienst scenario szenario"
+
 struct trouble_search {
   struct estate_reading *reading;
   const struct estate_source *source;
@@ -29,10 +35,12 @@ static bool calls_down(const char *header, const char *cell) {
     return true;
   if (cell_is_missing(cell) || cell[strspn(cell, "-0123456789")] == '\0')
     return false;
-  return cell_mentions(WORD_TROUBLE, cell, BETWEEN_WORDS ".") ||
-         header_contains(cell, "notresponding poweredoff switchedoff turnedoff outofservice") ||
-         (header_contains(header, "state$ status$ health condition zustand") &&
-          host_state_of_word(cell, &state) && state != ESTATE_HOST_UP);
+  if (header_contains(header, HEADERS_OF_STATES) && host_state_of_word(cell, &state))
+    return state != ESTATE_HOST_UP;
+  return (cell_mentions(WORD_TROUBLE, cell, BETWEEN_WORDS ".") ||
+          header_contains(cell, "notresponding poweredoff switchedoff turnedoff outofservice "
+                                "auserbetrieb ausserbetrieb")) &&
+         !cell_mentions(WORD_SUPPOSING, cell, BETWEEN_WORDS);
 }
 
 /* Returns the first host that is a word of the text, or NAME_INDEX_NONE. */
@@ -88,19 +96,64 @@ static void doubt_host(struct trouble_search *search, size_t host, const char *h
     estate_guess_about(estate, GUESSED_UNREAD_STATE, "a remark in %s calls %s", file->path, name);
 }
 
+static void search_text(struct trouble_search *search, const char *text) {
+  if (calls_down("", text))
+    doubt_host(search, host_in_text(search->reading->estate, text), NULL);
+}
+
+/* Under a header or in a sheet such as "Broken hosts", a name is enough. */
 static void search_column(struct trouble_search *search, size_t column) {
   const struct estate_source *source = search->source;
+  const struct planner_file *file = source->file;
   const struct estate *estate = search->reading->estate;
-  const char *header = source->file->format->column(source->file, column);
-  if (source->use != TABLE_READ && calls_down("", header)) /* the first line of free text */
-    doubt_host(search, host_in_text(estate, header), NULL);
-  for (size_t row = 0; row < source->file->row_count; row++) {
+  const char *header = file->format->column(file, column);
+  bool lists_trouble =
+      calls_down("", header) ||
+      (source->use == TABLE_UNKNOWN && calls_down("", file->path + strlen(file->origin)));
+  search_text(search, header); /* the first line of free text */
+  for (size_t row = 0; row < file->row_count; row++) {
     char cell[PLANNER_VALUE_ROOM];
-    planner_file_value(source->file, row, column, cell);
+    planner_file_value(file, row, column, cell);
+    if (lists_trouble && !source->skipped[row])
+      doubt_host(search, host_in_text(estate, cell), header);
     if (source->skipped[row] || !calls_down(header, cell))
       continue;
     doubt_host(search, host_in_text(estate, cell), header);
+    doubt_host(search, host_in_text(estate, header), header);
     doubt_host(search, host_of_row(search, row, header), header);
+  }
+}
+
+static size_t count_rows_with(const struct estate_source *source, size_t column,
+                              const char *wanted) {
+  size_t count = 0;
+  for (size_t row = 0; row < source->file->row_count; row++) {
+    char cell[PLANNER_VALUE_ROOM] = "";
+    if (!source->skipped[row])
+      planner_file_value(source->file, row, column, cell);
+    count += !source->skipped[row] && object_name_equal(cell, wanted);
+  }
+  return count;
+}
+
+/* No list has all words for trouble.  But a host in trouble has another state than most hosts. */
+static void search_odd_states(struct trouble_search *search, size_t column) {
+  const struct estate_source *source = search->source;
+  struct estate *estate = search->reading->estate;
+  const char *header = source->file->format->column(source->file, column);
+  size_t rows = estate_rows_read(source);
+  for (size_t row = 0; row < source->file->row_count; row++) {
+    char cell[PLANNER_VALUE_ROOM];
+    enum estate_host_state state = ESTATE_HOST_UP;
+    size_t host = source->skipped[row] ? NAME_INDEX_NONE : host_of_row(search, row, header);
+    planner_file_value(source->file, row, column, cell);
+    if (host == NAME_INDEX_NONE || search->is_doubted[host] || cell_is_missing(cell) ||
+        estate->hosts[host].state != ESTATE_HOST_UP || host_state_of_word(cell, &state) ||
+        2 * count_rows_with(source, column, cell) >= rows)
+      continue;
+    search->is_doubted[host] = true;
+    estate_guess_about(estate, GUESSED_ODD_STATE, "the '%s' of %s is '%s',", header,
+                       estate->hosts[host].listed, cell);
   }
 }
 
@@ -111,9 +164,11 @@ static void search_remarks(struct trouble_search *search) {
     char remark[PLANNER_VALUE_ROOM] = "";
     if (source->skipped[row.index])
       estate_field(&row, FIELD_NAME, remark);
-    if (strchr(remark, ' ') != NULL && calls_down("", remark))
-      doubt_host(search, host_in_text(search->reading->estate, remark), NULL);
+    if (strchr(remark, ' ') != NULL)
+      search_text(search, remark);
   }
+  for (const char *title = NULL; (title = string_list_next(&source->file->title, title)) != NULL;)
+    search_text(search, title);
 }
 
 /* Lists of VMs are long and wide, and most of their columns are about the VM. */
@@ -123,6 +178,7 @@ static bool is_searched(const struct estate_source *source, size_t column) {
     return true;
   return estate_field_in(source, column) == FIELD_NONE &&
          !given_meaning_exists(source->file, column) &&
+         !header_contains(header, HEADERS_OF_PARTS) &&
          (source->columns.rows == ROWS_HOSTS ||
           header_contains(header, "host node " HEADERS_OF_NOTES));
 }
@@ -133,7 +189,8 @@ static void doubt_unread_sizes(struct estate *estate, const struct planner_file 
     const char *header = file->format->column(file, column);
     char cell[PLANNER_VALUE_ROOM];
     if (!table_header_suggests_memory(header) ||
-        header_contains(header, "% percent usage used util peak average avg cost price"))
+        header_contains(header,
+                        "% percent usage used util peak average avg cost price sumof summevon"))
       continue;
     for (size_t row = 0; row < file->row_count; row++) {
       planner_file_value(file, row, column, cell);
@@ -145,18 +202,29 @@ static void doubt_unread_sizes(struct estate *estate, const struct planner_file 
   }
 }
 
+static void search_table(struct trouble_search *search) {
+  const struct estate_source *source = search->source;
+  const struct planner_file *file = source->file;
+  if (source->use != TABLE_READ && table_has_header(file, HEADERS_OF_PARTS))
+    return;
+  for (size_t column = 0; column < file->column_count; column++) {
+    if (!is_searched(source, column))
+      continue;
+    search_column(search, column);
+    if (source->columns.rows == ROWS_HOSTS &&
+        header_contains(file->format->column(file, column), HEADERS_OF_STATES))
+      search_odd_states(search, column);
+  }
+  search_remarks(search);
+}
+
 void estate_doubt_unread_trouble(struct estate_reading *reading) {
   struct trouble_search search = {.reading = reading};
   for (search.source = reading->sources;
        search.source < reading->sources + reading->estate->file_count; search.source++) {
     if (search.source->use == TABLE_UNKNOWN)
       doubt_unread_sizes(reading->estate, search.source->file);
-    if (search.source->use == TABLE_UNSEEN || reading->estate->options->vms_only)
-      continue;
-    for (size_t column = 0; column < search.source->file->column_count; column++)
-      if (is_searched(search.source, column))
-        search_column(&search, column);
-    if (search.source->use == TABLE_READ)
-      search_remarks(&search);
+    if (search.source->use != TABLE_UNSEEN && !reading->estate->options->vms_only)
+      search_table(&search);
   }
 }

@@ -47,6 +47,7 @@ input_for() {
   HOST_ADDED) vms MemoryGB A,H9,4 && echo --host-memory 64GiB ;;
   HOST_STATE) hosts Host,MemoryGB,Status H1,128, H2,128,Up ;;
   UNREAD_STATE) hosts Host,MemoryGB,Health H1,128,Broken H2,128,OK ;;
+  ODD_STATE) hosts Host,MemoryGB,Ping H1,128,Success H2,128,TimedOut H3,128,Success ;;
   UNREAD_SIZES) echo "$root/tests/vectors/inventories/unread-sizes.xlsx" ;;
   NO_NODE) hosts Host,MemoryGB H1,128 H2,128 H3,128 ;;
   NO_ROLE) table groups.csv Name,OwnerNode A,H1 && echo one-off.csv hosts-2.csv groups.csv ;;
@@ -66,6 +67,7 @@ input_for() {
   MISSING_VMS) hosts 'Host,MemoryGB,# VMs' H1,128,20 H2,128,20 ;;
   UNHEALTHY) collected 'volumes[0].state' '"Failed"' ;;
   PLACED_ANEW) collected version 1 && echo --place --anyway ;;
+  OWN_PERIOD) collected 'roles[3].properties.ResiliencyPeriod' 60 && echo --place --anyway ;;
   UNREAD_NODES) collected problems '[{"node": "CORPW1", "part": "the VMs", "message": "denied"}]' ;;
   UNREAD_PARTS) collected problems '[{"node": "", "part": "the rules", "message": "denied"}]' ;;
   UNKNOWN_MEMORY) collected 'vms[3].memoryStartup' 0 'vms[3].memoryAssigned' 0 ;;

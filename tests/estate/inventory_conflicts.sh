@@ -44,6 +44,17 @@ says 0 'nothing shows that HV4 is in the cluster' standalone.csv hosts-spare.csv
 table planets.csv Host,MemoryGB mars,64 venus,64
 table on-mars.csv VM,Host,MemoryGB A,mars,4
 says 0 'nothing shows that venus is' on-mars.csv planets.csv
+for column in Clustered,yes,no IsStandalone,False,True; do
+  rest=${column#*,}
+  table roles-of-hosts.csv "Host,MemoryGB,State,${column%%,*}" "HV1,128,Up,${rest%,*}" "HV2,128,Up,${rest%,*}" "HV3,128,Up,${rest%,*}" "HV4,128,Up,${rest#*,}"
+  says 1 "$lacks_memory" standalone.csv roles-of-hosts.csv
+done
+table last-year.csv Host,MemoryGB,State HV0,128,Up HV1,128,Up HV2,128,Up HV3,128,Up
+says 2 "last-year.csv:2: Host 'HV0' has no clustered VM, and is not among the hosts of hosts.csv.*--table last-year.csv=nothing" vms.csv hosts.csv last-year.csv
+table planned.csv Host,MemoryGB,State HV9,128,Up
+says 0 'nothing shows that HV9 is in the cluster' vms.csv hosts.csv planned.csv
+table figures.csv Host,MemoryGB,Cluster HV1,128,CL1 HV2,128,CL1 HV3,128,CL1 CL1,384,CL1
+says 2 "Host 'CL1': expected a host" vms.csv figures.csv
 says 2 'for VMs, use --column Hostname=name' vms-hostname.csv hosts.csv
 says 1 "$lacks_memory" vms-hostname.csv hosts.csv --column Hostname=name
 table guests.csv Hostname,VMHost,State,MemoryGB DB02,HV1,Running,128
@@ -82,6 +93,13 @@ table sizes.csv VM,MemoryMB,MemoryGB,vCPU SQL01,73728,72,8 APP01,32768,32,2
 says 1 "$lacks_memory" sizes.csv exact.csv vms.csv hosts.csv
 imports 'HV1 130939MiB; HV2 128GiB; HV3 128GiB; SQL01 on HV1 72GiB processors=8; APP01 on HV2 32GiB processors=2; APP02 on HV2 32GiB; WEB01 on HV3 32GiB; WEB02 on HV3 32GiB' \
   hosts.csv vms.csv sizes.csv exact.csv
+
+table dynamic.csv VM,Host,Dynamic,MemoryStartupGB,MemoryAssignedGB,MemoryMaximumGB APP01,HV2,True,8,20,32
+expect 0 '^vm APP01 on HV2 memory=8GiB dynamic=yes maximum=32GiB' "$wsfcsim" import vms.csv dynamic.csv hosts.csv
+
+# Each of many VMs with one name gets a name of its own, also the first row if it comes last.
+awk 'BEGIN { print "VM,Host,MemoryMB"; for (i = 1; i <= 40; i++) print "x,HV1," 512 + 128 * i }' >namesakes.csv
+expect 0 '^vm "x \(59\)" on HV1 memory=640MiB' timeout 60 "$wsfcsim" import namesakes.csv hosts.csv
 
 # Two hosts that were exported apart can each have a VM of one name.  The role is that of its owner's.
 table first.csv VM,Host,State,MemoryGB DC,HV1,Off,4
@@ -124,20 +142,30 @@ done
 third Status Normal Alert
 says 0 'HV3 has an alarm, but counts as healthy' three-vms.csv third.csv
 third Online x ''
-says 0 '1 host without a state counted as up' three-vms.csv third.csv
+says 0 'HV3 is without a state, and counted as up' three-vms.csv third.csv
 third Status '' Up
-says 0 '2 hosts without a state' three-vms.csv third.csv
+says 0 'HV1 and HV2 are without a state' three-vms.csv third.csv
 
 # What is not read.
 for column in 'Ticket,,PSU replaced; still down' 'Lifecycle state,Active,Stopped' 'Answers (online?),yes,no'; do
   rest=${column#*,}
   third "${column%%,*}" "${rest%,*}" "${rest#*,}"
-  says 0 "Caution: the column '.*' calls HV3 down or in maintenance" three-vms.csv third.csv
+  says 0 "Caution: the column '.*' calls HV3 unavailable" three-vms.csv third.csv
   says 0 "$healthy" three-vms.csv third.csv --column "${column%%,*}=nothing"
 done
+third 'Install status' Installed 'On order'
+says 0 "the 'Install status' of HV3 is 'On order', unlike that of the other hosts" three-vms.csv third.csv
+third 'Backup status' OK Failed
+says 0 "$healthy" three-vms.csv third.csv
+third Notes '' 'takes SQL if HV1 is down'
+says 0 "$healthy" three-vms.csv third.csv
+table side.csv 'Host,MemoryGB,Broken hosts' HV1,128,HV3 HV2,128, HV3,128,
+says 0 "the column 'Broken hosts' calls HV3 unavailable" three-vms.csv side.csv
+{ echo 'HV3 is down' && cat hosts.csv; } >title.csv
+says 0 'Caution: a remark in title.csv calls HV3 unavailable' three-vms.csv title.csv
 { cat hosts.csv && echo 'HV3 is down until Monday,'; } >remark.csv
-says 0 'Caution: a remark in remark.csv calls HV3 down' three-vms.csv remark.csv
-says 0 'Caution: notes.xlsx\[Notes\] calls HV3 down' notes.xlsx
+says 0 'Caution: a remark in remark.csv calls HV3 unavailable' three-vms.csv remark.csv
+says 0 'Caution: notes.xlsx\[Notes\] calls HV3 unavailable' notes.xlsx
 says 0 'Caution: unread-sizes.xlsx\[Neu\] is not read, although it seems to list memory' unread-sizes.xlsx
 
 # --- a ranking is no priority ---
