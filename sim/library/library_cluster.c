@@ -11,10 +11,10 @@
 #include "sim/library/library_server.h"
 #include "sim/library/library_story.h"
 #include "sim/library/notify_events.h"
-#include "sim/library/process_forks.h"
 #include "sim/library/program_threads.h"
 #include "sim/library/slept_time.h"
 #include "sim/remote/calling_thread.h"
+#include "sim/remote/process_forks.h"
 #include "sim/remote/remote_clusapi.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_steps.h"
@@ -162,14 +162,8 @@ void library_end(bool process_exits) {
     notify_events_join_pump();
 }
 
-static _Thread_local bool forks_with_lock;
-
-static void before_fork(void) {
-  forks_with_lock = library_lock(); /* no call is half done in the new process */
-}
-
-static void after_fork(void) {
-  if (forks_with_lock)
+static void wait_for_present_call(void) {
+  if (library_lock())
     library_unlock();
 }
 
@@ -179,19 +173,20 @@ static void in_forked(void) {
   library.orphan = library.orphan || library.cluster.database != NULL;
   library.paused_lines = own_paused_lines;
   library.jobs = NULL;
-  library_lock_forget_waiters();
+  library_lock_forked();
   library_await_forked();
   program_threads_forked();
   notify_events_forked();
-  after_fork();
 }
 
 static void start(void) {
-  if (!library_lock_create() || !process_forks_watch(before_fork, after_fork, in_forked)) {
+  static const struct fork_handlers fork_handlers = {wait_for_present_call, in_forked};
+  if (!library_lock_create()) {
     library_say("out of memory");
     library.unusable = true;
     return;
   }
+  process_forks_watch(FORK_LOCK_CLUSTER, &fork_handlers);
   notify_events_offer();
   if (library_story_is_wanted() && (library.story = live_story_new()) != NULL)
     library.telling_table = library_story_table(library.story);

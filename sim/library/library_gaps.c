@@ -4,9 +4,9 @@
 #include "sim/library/call_observer.h"
 #include "sim/library/failed_exit.h"
 #include "sim/library/library_server.h"
-#include "sim/library/process_forks.h"
 #include "sim/library/wsfcsim.h"
 #include "sim/remote/calling_thread.h"
+#include "sim/remote/process_forks.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/remote/windows_programs.h"
 #include "sim/requests/world_differences.h"
@@ -46,6 +46,7 @@ static _Thread_local const char *excused_gap;
 static void lock(void) {
   int cancel_state = DEFER_CANCEL();
   uv_mutex_lock(&gaps.lock);
+  PROCESS_FORKS_PASS_GATE(FORK_LOCK_GAPS, &gaps.lock);
   gaps.cancel_state = cancel_state;
 }
 
@@ -112,10 +113,20 @@ static void prepare_judged_exit(void) {
 #endif
 }
 
-static void start_gaps(void) {
+static void create_gaps_lock(void) {
   if (uv_mutex_init(&gaps.lock) != 0)
     abort(); /* as libuv does when it cannot lock */
-  (void)process_forks_watch(lock, unlock, unlock);
+}
+
+static void lock_and_unlock(void) {
+  lock();
+  unlock();
+}
+
+static void start_gaps(void) {
+  static const struct fork_handlers fork_handlers = {lock_and_unlock, create_gaps_lock};
+  create_gaps_lock();
+  process_forks_watch(FORK_LOCK_GAPS, &fork_handlers);
 }
 
 /* --- recording --- */

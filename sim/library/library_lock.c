@@ -1,5 +1,6 @@
 #include "sim/library/library_lock.h"
 #include "sim/remote/calling_thread.h"
+#include "sim/remote/process_forks.h"
 #include <stdatomic.h>
 #include <stdlib.h>
 #include <uv.h>
@@ -53,6 +54,7 @@ bool library_lock(void) {
   if (atomic_load_explicit(&is_wanted_at_end, memory_order_relaxed))
     uv_sleep(2); /* a thread that polls without a pause would hardly ever leave the lock free */
   uv_mutex_lock(&mutex);
+  PROCESS_FORKS_PASS_GATE(FORK_LOCK_CLUSTER, &mutex);
   return true;
 }
 
@@ -74,10 +76,12 @@ bool library_lock_at_end(unsigned seconds) {
     has_lock = uv_mutex_trylock(&mutex) == 0;
   }
   is_wanted_at_end = false;
-  if (has_lock)
+  if (has_lock) {
     lock_user = (struct lock_user){LOCK_HELD, cancel_state};
-  else
+    PROCESS_FORKS_PASS_GATE(FORK_LOCK_CLUSTER, &mutex);
+  } else {
     RESUME_CANCEL(cancel_state);
+  }
   return has_lock;
 }
 #endif
@@ -110,6 +114,7 @@ static void wait_for_wake(struct lock_waiter *waiter, uint64_t nanoseconds) {
   else
     (void)uv_cond_timedwait(&waiter->woken, &mutex, nanoseconds);
   lock_user.use = LOCK_HELD;
+  PROCESS_FORKS_PASS_GATE(FORK_LOCK_CLUSTER, &mutex);
   remove_waiter(waiter);
 }
 
@@ -131,6 +136,7 @@ void library_lock_wake(void) {
     uv_cond_signal(&waiters->woken);
 }
 
-void library_lock_forget_waiters(void) {
+void library_lock_forked(void) {
+  (void)library_lock_create();
   waiters = NULL;
 }

@@ -25,7 +25,7 @@ void library_lock_wait(uint64_t nanoseconds);
 void library_lock_wait_or_cancel(uint64_t nanoseconds);
 void library_lock_wake(void);
 
-/* For a process that was just forked with the lock: the threads that waited are not in it. */
-void library_lock_forget_waiters(void);
+/* For a process that was just forked: the threads that waited are not in it. */
+void library_lock_forked(void);
 
 #endif

@@ -5,8 +5,8 @@
 #include "sim/library/library_gaps.h"
 #include "sim/library/library_story.h"
 #include "sim/library/notify_events.h"
-#include "sim/library/process_forks.h"
 #include "sim/library/program_threads.h"
+#include "sim/remote/process_forks.h"
 #include "sim/remote/remote_clusapi.h"
 #include "sim/remote/remote_connection.h"
 #include "sim/remote/remote_lines.h"
@@ -19,7 +19,13 @@
 static const struct clusapi_table *table;
 static atomic_bool is_decided; /* spares every call of a program without a server uv_once() */
 
+static void lock_and_unlock_client(void) {
+  remote_lock();
+  remote_unlock();
+}
+
 static void decide(void) {
+  static const struct fork_handlers fork_handlers = {lock_and_unlock_client, remote_clusapi_forked};
   static struct remote_listener listener = {.say = library_tell,
                                             .warn_of_mixed_handles = library_tell_of_mixed_handles,
                                             .note_gaps = library_gaps_of_lines,
@@ -29,8 +35,7 @@ static void decide(void) {
       (void)fputs("wsfcsim: " LIVE_STORY_ON_SERVER "\n", stderr);
     listener.events = notify_events_unpumped();
     table = remote_clusapi_table(&listener);
-    if (!process_forks_watch(remote_lock, remote_unlock, remote_clusapi_forked))
-      library_tell("out of memory; a forked process must not call ClusAPI");
+    process_forks_watch(FORK_LOCK_SERVER, &fork_handlers);
   }
   atomic_store_explicit(&is_decided, true, memory_order_release);
 }

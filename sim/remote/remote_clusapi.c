@@ -260,5 +260,4 @@ uint32_t remote_clusapi_user_flags(void) {
 void remote_clusapi_forked(void) {
   remote_connections_forked();
   remote_handles_forget_events();
-  remote_unlock();
 }

@@ -26,7 +26,7 @@ uint32_t remote_clusapi_modules_flag(void); /* REQUEST_OF_MODULES, or 0 */
  * REQUEST_OTHER_THREAD if another thread made the previous such request, or 0. */
 uint32_t remote_clusapi_user_flags(void);
 
-/* For pthread_atfork(), with remote_lock() and remote_unlock(). */
+/* For a process that was just forked; see process_forks.h. */
 void remote_clusapi_forked(void);
 
 #endif

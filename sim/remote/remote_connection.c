@@ -2,6 +2,7 @@
 #include "model/state/status.h"
 #include "sim/remote/calling_thread.h"
 #include "sim/remote/dll_message.h"
+#include "sim/remote/process_forks.h"
 #include "sim/remote/remote_functions.h"
 #include "sim/remote/remote_socket.h"
 #include "sim/text/environment.h"
@@ -42,6 +43,7 @@ void remote_lock(void) {
   uv_once(&client.once, create_lock);
   int cancel_state = DEFER_CANCEL();
   uv_mutex_lock(&client.lock);
+  PROCESS_FORKS_PASS_GATE(FORK_LOCK_SERVER, &client.lock);
   client.cancel_state = cancel_state;
 }
 
@@ -65,6 +67,7 @@ static void close_connections(bool also_busy) {
 }
 
 void remote_connections_forked(void) {
+  create_lock();
   close_connections(true);
   client.has_id = false;
 }

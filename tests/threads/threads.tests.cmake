@@ -50,3 +50,13 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT has_sanitizers) # it reads the fig
   add_test(NAME library_guest COMMAND sh ${threads}/guest.sh ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/library_guest)
   set_tests_properties(library_guest PROPERTIES LABELS "optimised" TIMEOUT 300)
 endif()
+
+if(NOT has_sanitizers) # their allocators are not safe in the child of a program with threads
+  add_executable(fork_handlers ${threads}/fork_handlers.c)
+  target_compile_definitions(fork_handlers PRIVATE _GNU_SOURCE)
+  target_link_libraries(fork_handlers PRIVATE Threads::Threads ${CMAKE_DL_LIBS})
+  add_dependencies(fork_handlers libclusapi)
+  only_for(program fork_handlers)
+  add_test(NAME fork_handlers COMMAND sh ${threads}/fork_handlers.sh ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/fork_handlers)
+  set_tests_properties(fork_handlers PROPERTIES LABELS "optimised" TIMEOUT 400)
+endif()

@@ -109,7 +109,7 @@ set(door_unistd.h "(tools/command/((remote|sandbox)/[a-z_]+|rehearse/(rehearsed_
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
 set(door_sys/mman.h "(sim/engine/engine_memory|tools/command/rehearse/rehearsal_fast_run)\\.c")
 set(door_sys/event.h "sim/library/notify_events\\.c")
-set(door_pthread.h "(sim/(library/process_forks|store/store_hold)\\.c|sim/remote/calling_thread\\.h|sim/win32/(system_threads\\.c|synchapi\\.h))")
+set(door_pthread.h "(sim/(remote/process_forks|store/store_hold)\\.c|sim/remote/calling_thread\\.h|sim/win32/(system_threads\\.c|synchapi\\.h))")
 set(door_microhttpd.h "sim/http/http_library\\.h")
 set(door_csv.h "sim/tables/sheet\\.c")
 set(door_zip.h "sim/tables/xlsx/zip_library\\.h")
