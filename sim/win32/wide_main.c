@@ -1,6 +1,7 @@
 /* main() for programs that define wmain(). The linker uses it only if the program has no main().
  * C++ mangles wmain(), so each signature is declared. */
 #include "sim/win32/wide_text.h"
+#include <dlfcn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,16 +20,32 @@ static wchar_t *widen(const char *narrow) {
   return wide;
 }
 
-static int begin(int count, wchar_t **arguments) {
+static begins *find_wmain(void) {
   begins *const all[] = {wmain, wmain_plain, wmain_constant, wmain_none};
   for (size_t i = 0; i < sizeof all / sizeof *all; i++)
     if (all[i] != NULL)
-      return all[i](count, arguments);
-  fputs("the program has neither main() nor wmain()\n", stderr);
+      return all[i];
+  return NULL;
+}
+
+/* This file's main() hides that of a test framework which is linked later.  That one is still in
+ * the process only if it is in a shared library of which the program uses something else. */
+static int run_hidden_main(int count, char **arguments, char **environment) {
+  int (*hidden)(int, char **, char **) = NULL;
+  void *found = dlsym(RTLD_NEXT, "main");
+  memcpy(&hidden, &found, sizeof hidden);
+  if (hidden != NULL)
+    return hidden(count, arguments, environment);
+  fputs("the program has neither main() nor wmain(). If main() is in a library, such as "
+        "gtest_main, link that library before clusapi-win32\n",
+        stderr);
   return 127;
 }
 
-int main(int count, char **arguments) {
+int main(int count, char **arguments, char **environment) {
+  begins *begin = find_wmain();
+  if (begin == NULL)
+    return run_hidden_main(count, arguments, environment);
   wchar_t **wide = calloc((size_t)count + 1, sizeof *wide);
   if (wide == NULL)
     return 127;

@@ -23,6 +23,7 @@ cc "$root/tests/library/windows_program.c" $(pkg-config --cflags --libs clusapi-
 # shellcheck disable=SC2046 # words
 cc "$root/tests/package/cluster_user.c" $(pkg-config --cflags --libs wsfcsim) -o cluster_user
 ./cluster_user
+sh "$root/tests/library/entry_points.sh" "$build" "$work/entry_points"
 # The example with a listener, as the manual types it.
 # shellcheck disable=SC2016 # the backticks are Markdown
 { printf '```console\n$ cp "%s" .\n```\n' "$root/docs/examples/cancel_migration.c" &&

@@ -1,0 +1,7 @@
+if(TARGET clusapi-win32)
+  add_executable(criterion_main library/criterion_main.c)
+  target_link_libraries(criterion_main PRIVATE clusapi::win32 PkgConfig::CRITERION)
+  add_test(NAME criterion_main COMMAND criterion_main)
+  set_tests_properties(criterion_main PROPERTIES LABELS "quick" TIMEOUT 120)
+  only_for(unit criterion_main)
+endif()
