@@ -4,6 +4,7 @@
 #include "model/resources/resource.h"
 #include "sim/clusapi/clusapi_session.h"
 #include "sim/requests/listed_requests.h"
+#include "sim/requests/resource_hint.h"
 
 static uint32_t set_separate_monitor(uint32_t resource) {
   uint8_t list[64];
@@ -152,7 +153,10 @@ DWORD WINAPI simulated_SetClusterResourceDependencyExpression(HRESOURCE resource
   /* NULL takes all dependencies away, as the empty text does. */
   if (!clusapi_utf8_text(wide == NULL ? nothing : wide, CLUSAPI_TEXT_UNITS_MAX, text, sizeof text))
     return clusapi_fail(WIN32_INVALID_PARAMETER);
-  return clusapi_fail(request_set_dependency(&clusapi_session, index, text));
+  uint32_t status = request_set_dependency(&clusapi_session, index, text);
+  if (status == WIN32_RESOURCE_NOT_FOUND)
+    resource_hint_note_expression(world_cluster(clusapi_session.world), text);
+  return clusapi_fail(status);
 }
 
 DWORD WINAPI simulated_GetClusterResourceDependencyExpression(HRESOURCE resource, LPWSTR out,

@@ -14,6 +14,7 @@
 #include "model/state/node_set.h"
 #include "sim/requests/missing_vm.h"
 #include "sim/requests/request_events.h"
+#include "sim/requests/resource_hint.h"
 #include "sim/requests/world_questions.h"
 #include "sim/requests/world_state.h"
 #include <stdio.h>
@@ -113,6 +114,8 @@ uint32_t request_open(const struct session *session, enum object_kind kind, cons
       !cluster_is_deleted(cluster, kind, *index))
     return WIN32_SUCCESS;
   note_missing_vm(kind, name);
+  if (kind == OBJECT_RESOURCE)
+    (void)resource_hint_note(cluster, name);
   return deletion_not_found(kind);
 }
 

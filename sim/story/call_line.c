@@ -5,6 +5,7 @@
 #include "model/reports/notification.h"
 #include "model/resources/resource.h"
 #include "sim/clusapi/clusapi_session.h"
+#include "sim/requests/resource_hint.h"
 #include "sim/story/migration_refusal.h"
 #include <inttypes.h>
 #include <stdio.h>
@@ -146,6 +147,7 @@ static uint32_t object_of(const void *handle, enum handle_kind kind) {
 void call_line_begin(struct call_line *call, const struct remote_function *function,
                      const union remote_value *values) {
   char buffer[NAME_BYTES_MAX];
+  resource_hint[0] = '\0';
   call->function = *function;
   memcpy(call->values, values, strlen(function->shapes) * sizeof *values);
   call->has_valid_handles = true;
@@ -372,6 +374,8 @@ void call_line_end(struct call_line *call, union remote_value result) {
     add_returned_names(call);
   if (call->has_valid_handles)
     add_refusal(call);
+  if (call->status == WIN32_RESOURCE_NOT_FOUND && resource_hint[0] != '\0')
+    text_format(&call->reason, "No resource has this name%s", resource_hint);
 }
 
 void call_line_free(struct call_line *call) {

@@ -83,6 +83,7 @@ mistake characters '"NOD" (6 bytes, no terminator)) = ERROR_INVALID_PARAMETER'
 mistake wchar '"N" (24 bytes)) = ERROR_CLUSTER_NODE_NOT_FOUND (5042)'
 mistake owner 'CLUSCTL_RESOURCE_VM_START_MIGRATION, "NODE1") = ERROR_INVALID_PARAMETER' 'NODE1 owns SQL01'
 mistake role 'OpenClusterResource(LAB, "SQL01") = NULL, ERROR_RESOURCE_NOT_FOUND' \
+  "did you mean 'Virtual Machine SQL01'?" \
   'ClusterResourceControl(NULL,' '= ERROR_INVALID_HANDLE (6)' '! not within 1min'
 mistake configuration 'CLUSCTL_RESOURCE_VM_CONFIG_UPDATE, "NODE2") = ERROR_SUCCESS'
 mistake full '> fault memory NODE2' '= ERROR_SUCCESS' 'Setting up' '> await' 'NODE2 has 1 GiB free'

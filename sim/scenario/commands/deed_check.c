@@ -1,6 +1,7 @@
 #include "sim/scenario/commands/deed_check.h"
 #include "model/groups/group.h"
 #include "model/step.h"
+#include "sim/requests/resource_hint.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/past_names.h"
@@ -252,12 +253,19 @@ static void add_object(const char *property, const char *name, struct text *text
   text_add(text, name);
 }
 
+static const char *hint_for_unknown(const struct deed_sight *sight, size_t place,
+                                    const char *name) {
+  bool is_unknown_resource = sight->kind == OBJECT_RESOURCE && (sight->known >> place & 1) == 0;
+  return is_unknown_resource && sight->present != NULL ? resource_hint_note(sight->present, name)
+                                                       : "";
+}
+
 bool deed_check_lacks_object(const struct deed_sight *sight, struct text *output) {
   char name[NAME_BYTES_MAX];
   for (size_t i = 0; sight->deed != DEED_ADDED && name_at(&sight->names, i, name); i++)
     if ((sight->known >> i & 1) == 0 && !name_pattern_is(name)) {
-      text_format(output, "check failed: there is no %s '%s'\n",
-                  property_reading_kind_word(sight->kind), name);
+      text_format(output, "check failed: there is no %s '%s'%s\n",
+                  property_reading_kind_word(sight->kind), name, hint_for_unknown(sight, i, name));
       return true;
     }
   return false;
@@ -294,7 +302,8 @@ void deed_check_end(const struct deed_sight *sight, struct text *output) {
     if ((sight->done >> i & 1) == 0) {
       text_add(output, "check failed: ");
       add_object(sight->property, name, output);
-      text_format(output, " was not %s\n", deed_phrase(sight->deed));
+      text_format(output, " was not %s%s\n", deed_phrase(sight->deed),
+                  hint_for_unknown(sight, i, name));
       return;
     }
 }

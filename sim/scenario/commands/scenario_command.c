@@ -1,5 +1,6 @@
 /* One command line: the table of words, and the way to a handler. */
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/requests/resource_hint.h"
 #include "sim/requests/world_history.h"
 #include "sim/scenario/cmdlets/cmdlet.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
@@ -489,6 +490,7 @@ static bool run_line(struct scenario *scenario, const char *line) {
 
 bool scenario_execute(struct scenario *scenario, const char *line) {
   scenario->error[0] = '\0';
+  resource_hint[0] = '\0';
   text_clear(&scenario->note);
   scenario->refused = scenario->failed = scenario->stopped = false;
   scenario->error_status = WIN32_SUCCESS;

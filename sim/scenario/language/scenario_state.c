@@ -1,5 +1,6 @@
 /* The state of a running scenario, and helpers for command handlers. */
 #include "sim/scenario/language/scenario_state.h"
+#include "sim/requests/resource_hint.h"
 #include "sim/requests/server_names.h"
 #include "sim/requests/world_cautions.h"
 #include <stdarg.h>
@@ -188,12 +189,18 @@ bool scenario_find(struct scenario *scenario, const struct word *word, enum obje
   *index = kind == OBJECT_NODE ? server_names_find(cluster, kind, word->text)
                                : cluster_find(cluster, kind, word->text);
   if (*index == CLUSTER_NONE)
-    return scenario_bad(scenario, word->column, "there is no %s '%s'", kinds[kind], word->text);
+    return scenario_bad(scenario, word->column, "there is no %s '%s'%s", kinds[kind], word->text,
+                        kind == OBJECT_RESOURCE ? resource_hint_note(cluster, word->text) : "");
   return true;
 }
 
 const char *scenario_reason(const struct scenario *scenario, uint32_t status) {
   static char limit[160];
+  static char hinted[sizeof limit + sizeof resource_hint];
+  if (status == WIN32_RESOURCE_NOT_FOUND) {
+    (void)snprintf(hinted, sizeof hinted, "%s%s", win32_status_sentence(status), resource_hint);
+    return hinted;
+  }
   return scenario->world != NULL &&
                  world_limit_reached(scenario->world, status, limit, sizeof limit)
              ? limit
