@@ -174,7 +174,8 @@ void gap_summary_write(const struct gap_policy *policy, const struct gap_record 
                   count - SUMMARY_LINES_MAX);
   }
   explain_errors(policy, record->errors, out);
-  advise_on_gaps(policy, record, out);
+  if (!policy->has_advised)
+    advise_on_gaps(policy, record, out);
 }
 
 static void print_and_free(struct text *summary) {

@@ -167,7 +167,8 @@ static int powershell_command(const struct command_line *line) {
   size_t own = own_operands(line);
   const char *path = own > 0 ? line->operands[0] : NULL;
   int stored = command_line_store(line, &options);
-  if (gap_options_export(&options.gaps) != EXIT_AS_EXPECTED || stored != EXIT_AS_EXPECTED)
+  if (gap_options_export_with_stand_ins(&options.gaps) != EXIT_AS_EXPECTED ||
+      stored != EXIT_AS_EXPECTED)
     return EXIT_UNUSABLE;
   if (own > 1)
     return complain(

@@ -37,6 +37,7 @@ struct gap_policy gap_options_policy(const struct gap_options *options) {
   policy.prints_note = policy.prints_note || options->prints_note;
   policy.not_found = options->not_found;
   policy.has_options = true;
+  policy.has_advised = options->has_advised;
   if (options->only_lists || (options->is_client && gap_server_judges()))
     gap_policy_only_list(&policy);
   return policy;
@@ -49,13 +50,18 @@ int gap_options_export(struct gap_options *options) {
   bool ok = !is_given || (!options->allowed.failed &&
                           uv_os_setenv(GAP_ALLOW_VARIABLE, text_get(&options->allowed)) == 0);
   text_free(&options->allowed);
-  if (!stand_in_file_find(options->stand_ins, options->stand_ins_path) ||
-      (options->stand_ins_to_write != NULL && !stand_in_file_is_new(options->stand_ins_to_write)))
-    return EXIT_UNUSABLE;
-  if (ok && options->stand_ins_path[0] != '\0')
-    ok = uv_os_setenv(GAP_STAND_INS_VARIABLE, options->stand_ins_path) == 0;
   if (ok && !options->is_client && gap_options_policy(options).prints_note)
     ok = uv_os_setenv(GAP_NOTE_VARIABLE, "1") == 0;
+  return ok ? EXIT_AS_EXPECTED : complain("out of memory");
+}
+
+int gap_options_export_with_stand_ins(struct gap_options *options) {
+  if (gap_options_export(options) != EXIT_AS_EXPECTED ||
+      !stand_in_file_find(options->stand_ins, options->stand_ins_path) ||
+      (options->stand_ins_to_write != NULL && !stand_in_file_is_new(options->stand_ins_to_write)))
+    return EXIT_UNUSABLE;
+  bool ok = options->stand_ins_path[0] == '\0' ||
+            uv_os_setenv(GAP_STAND_INS_VARIABLE, options->stand_ins_path) == 0;
   return ok ? EXIT_AS_EXPECTED : complain("out of memory");
 }
 

@@ -11,6 +11,7 @@ struct gap_options {
   bool prints_note;    /* set by the subcommand: also without strict mode (see struct gap_policy) */
   bool runs_script;    /* set by the subcommand: stand-ins would reach its command */
   bool only_lists;     /* set by the subcommand: the session is no test, unless it is strict */
+  bool has_advised;    /* set by the subcommand: see struct gap_policy */
   struct text allowed; /* each pattern, followed by a semicolon */
   const char *stand_ins, *stand_ins_to_write;
   char stand_ins_path[FILE_PATH_SIZE]; /* of the option or the variable, in full; may be empty */
@@ -22,8 +23,12 @@ struct gap_options {
 extern const struct command_option gap_option_table[], stand_in_option_table[];
 
 /* Adds the patterns to the environment, so that a child accepts them too, and frees
- * them. Checks the files of stand-ins, and exports the one to run. Returns an exit code. */
+ * them. Returns an exit code. */
 int gap_options_export(struct gap_options *options);
+
+/* The same for a subcommand that can run PowerShell. It also checks the files of stand-ins, and
+ * exports the one to run. */
+int gap_options_export_with_stand_ins(struct gap_options *options);
 
 /* What the options and the environment ask for together. */
 struct gap_policy gap_options_policy(const struct gap_options *options);

@@ -39,6 +39,7 @@ struct rehearsal {
   struct report report;
   unsigned runs, skipped, unanswered, findings;
   bool has_tried_fault;
+  bool has_advised; /* the conclusion has named the --allow-gap options */
   enum rehearsal_run first_finding;
 };
 
@@ -449,6 +450,7 @@ static int conclude_without_finding(struct rehearsal *rehearsal) {
   if (rehearsal_shortfall_add_reasons(shortfall, settings, &rehearsal->gaps, &text)) {
     qualify_conclusion(rehearsal, &text);
     rehearsal_shortfall_add_remedy(shortfall, settings, &rehearsal->gaps, &text);
+    rehearsal->has_advised = true;
     result = report_add(&rehearsal->report, "rehearsal/evidence", SCENARIO_UNUSABLE,
                         text_get(&text), 0, 0)
                  ? EXIT_UNUSABLE
@@ -506,6 +508,7 @@ static int conclude_rehearsal(struct rehearsal *rehearsal, int result) {
   struct gap_options gaps = settings->gaps;
   gaps.not_found = &rehearsal->not_found;
   gaps.failures = &gap_failures;
+  gaps.has_advised = rehearsal->has_advised;
   gap_record_read(&rehearsal->gaps, text_get(&rehearsal->cluster->failed_lines));
   if (result == EXIT_STOPPED)
     (void)complain("rehearse: interrupted");

@@ -166,7 +166,7 @@ static int rehearse_command(const struct command_line *line) {
     result = complain("rehearse: --junit: %s", error);
   settings.gaps.prints_note = true;
   keep_strict_mode_from_command(&settings.gaps);
-  if (gap_options_export(&settings.gaps) != EXIT_AS_EXPECTED)
+  if (gap_options_export_with_stand_ins(&settings.gaps) != EXIT_AS_EXPECTED)
     result = EXIT_UNUSABLE;
   if (result == EXIT_AS_EXPECTED)
     result = check_rehearse_options(&settings);

@@ -103,7 +103,7 @@ static const struct command_option connection_option_table[] = {
 
 static int take_options(const struct command_line *line, struct serve *serve) {
   int result = command_line_store(line, serve);
-  if (gap_options_export(&serve->gaps) != EXIT_AS_EXPECTED)
+  if (gap_options_export_with_stand_ins(&serve->gaps) != EXIT_AS_EXPECTED)
     return EXIT_UNUSABLE;
   if (result != EXIT_AS_EXPECTED)
     return result;
