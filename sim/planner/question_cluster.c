@@ -250,10 +250,11 @@ static bool build(struct question_cluster *cluster) {
   char error[ERROR_SIZE];
   const struct set_up_report report = {NULL, "warning: ", &cluster->notes, &cluster->failed_lines};
   text_format(&probe, "%s\nhorizon 1h\n", text_get(&cluster->commands));
-  bool ok =
-      study_take("the question", &probe, &layout, error, sizeof error) &&
-      arm_world_common_checked(&layout, &cluster->world,
-                               &(struct trial_problems){.set_up = &report}, error, sizeof error);
+  bool ok = study_take("the question", &probe, &layout, error, sizeof error);
+  layout.begins_with_tcp = cluster->is_rehearsal;
+  ok = ok &&
+       arm_world_common_checked(&layout, &cluster->world,
+                                &(struct trial_problems){.set_up = &report}, error, sizeof error);
   if (ok && !cluster->is_inventory)
     take_imported_cautions(cluster, &layout);
   note_included_release(cluster, &layout);
@@ -263,7 +264,7 @@ static bool build(struct question_cluster *cluster) {
     return fail(cluster, "%s", error);
   if (cluster->world == NULL)
     return fail(cluster, "there is no host");
-  if (world_cluster(cluster->world)->count[OBJECT_VM] == 0 && !cluster->may_lack_vms)
+  if (world_cluster(cluster->world)->count[OBJECT_VM] == 0 && !cluster->is_rehearsal)
     return fail(cluster, "there is no virtual machine to study: expected a list of VMs, or a "
                          "cluster that has VMs");
   return true;
@@ -423,7 +424,7 @@ static bool start_waiting_vms(struct question_cluster *cluster) {
 bool question_cluster_read(struct question_cluster *cluster,
                            const struct short_question *question) {
   *cluster = (struct question_cluster){.question = question->question};
-  cluster->may_lack_vms = question->may_lack_vms;
+  cluster->is_rehearsal = question->is_rehearsal;
   cluster->growth = short_question_growth(question);
   cluster->question.processor_ratio = question->processor_ratio;
   cluster->question.max_load = question->max_load;

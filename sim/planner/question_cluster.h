@@ -10,7 +10,7 @@ struct question_cluster {
   struct text study;    /* both, with the question; see question_cluster_study() */
   struct world *world;
   struct question question; /* the one that was asked, with what the cluster adds to it */
-  bool is_inventory, may_lack_vms;
+  bool is_inventory, is_rehearsal;
   bool knows_processors;  /* the input states those of the hosts */
   bool placeholder_hosts; /* the inventory's own hosts were not used */
   bool new_hosts;         /* --size places the VMs on new hosts */

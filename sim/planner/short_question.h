@@ -24,7 +24,7 @@ struct short_question {
   const char *growth;
   uint64_t processor_ratio, max_load; /* Q32.32; 0: not given */
   bool include_off;
-  bool may_lack_vms;            /* for a rehearsal */
+  bool is_rehearsal;            /* its cluster may lack VMs, and begins with TCP/IP as under run */
   bool of_all;                  /* it is one question of --all */
   struct estate_options estate; /* for inventory files, and the hosts of --size */
   const char *const *files;

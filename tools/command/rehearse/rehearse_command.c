@@ -154,7 +154,7 @@ static int rehearse_command(const struct command_line *line) {
                                        .only = REHEARSAL_RUN_COUNT,
                                        .time_limit = UINT64_C(30) * 60 * 1000000,
                                        .asked = {.question.patch = true,
-                                                 .may_lack_vms = true,
+                                                 .is_rehearsal = true,
                                                  .estate = ESTATE_OPTIONS_USUAL,
                                                  .files = line->operands,
                                                  .file_count = line->before_separator}};

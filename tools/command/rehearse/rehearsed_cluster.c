@@ -29,6 +29,7 @@ static bool build_built_in(struct question_cluster *cluster,
   *cluster = (struct question_cluster){0};
   saved_lines_name_writer(&cluster->commands);
   rehearsal_cluster_write(&wanted, &cluster->commands, sentence);
+  cluster->is_rehearsal = true;
   bool ok = question_cluster_build(cluster);
   if (settings->restart_pending)
     text_add(&cluster->commands, RESTART_PENDING_LINE "\n");
