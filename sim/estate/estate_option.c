@@ -40,6 +40,7 @@ const struct command_option estate_option_table[] = {
      .quantity = QUANTITY_COUNT, .least = 1, .most = 2048,
      .help = "Logical processors of the hosts for which the files state none."},
     {"--reserve", "SIZE", read_reserve, OPTION_FIELD(struct estate_options, reserve, const char *),
+     .quantity = QUANTITY_BYTES,
      .expected = "a size such as 8GiB, or a share below 100% such as 8%",
      .help = "Memory of each host that VMs cannot use, as a size or as a share such as 8% "
              "(default: what the files state, or 4GiB)."},

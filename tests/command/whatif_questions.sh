@@ -182,6 +182,27 @@ expect 1 '^V1 and 3 more VMs are not running .*quorum is lost.* No VM can live-m
 printf '(Get-Cluster).ResiliencyDefaultPeriod = 3600\nfault partition H4 H1,H2,H3 cut\n' | cat four.scn - >isolated.scn
 expect 1 '^V4 .*its own node is down or isolated' ask isolated.scn --mobility
 
+# --- values as people type them ---
+# means QUESTION OPTION TYPED EXACT
+means() {
+  print six.scn "$1" "$2" "$4" >exact.study
+  print six.scn "$1" "$2" "$3" >typed.study
+  expect 0 '' test -s typed.study
+  expect 0 '' cmp exact.study typed.study
+}
+means --size --growth '12,5 %' 12.5%
+means --size --host-memory '1,5 tb' 1.5TiB
+means --size --reserve '2,5%' 2.5%
+means --size --reserve 8G 8GiB
+means --patch --install '1 hour' 1h
+means --patch --reboot '7,05 Minutes' 7.05min
+means --year --mtbf '1.5 years' 547.5d
+means --year --repair .5h 0.5h
+expect 2 "not '1,024 GB'" ask six.scn --size --host-memory '1,024 GB'
+expect 2 "not '10GB/s'" ask six.scn --patch --bandwidth 10GB/s
+expect 2 "not '0 hours'" ask six.scn --patch --install '0 hours'
+expect 2 "not '5m'" ask six.scn --year --mtbf 5m
+
 # --- options that do not belong together ---
 expect 2 'expected one of' ask six.scn --size --mobility
 expect 2 'belongs to --size' ask six.scn --lose each --growth 10%

@@ -107,9 +107,12 @@ int command_line_parse(const struct subcommand *command, int count, char **argum
 
 int command_line_store(const struct command_line *line, void *settings) {
   for (size_t i = 0; i < line->option_count; i++) {
-    const struct given_option *given = &line->options[i];
+    struct given_option *given = &line->options[i];
     void *field = (char *)settings + given->group->base + given->option->field;
-    if (!given->option->read(given->option, given->value, field))
+    const char *value = given->value != NULL
+                            ? option_respell(given->option->quantity, given->value, given->spelling)
+                            : NULL;
+    if (!given->option->read(given->option, value, field))
       return refuse_value(line->command, given->option, given->value);
   }
   return EXIT_AS_EXPECTED;

@@ -2,6 +2,7 @@
 #define TOOLS_COMMAND_COMMON_COMMAND_LINE_H
 /* The tables that describe a subcommand, and the parser that reads arguments by them. The help, the
  * manual page and bash completion are generated from the same tables. */
+#include "sim/scenario/language/option_spelling.h"
 #include "sim/scenario/language/option_table.h"
 #include <stddef.h>
 
@@ -38,7 +39,8 @@ struct subcommand {
 struct given_option {
   const struct option_group *group;
   const struct command_option *option;
-  const char *value; /* NULL for a flag */
+  const char *value;                   /* NULL for a flag */
+  char spelling[OPTION_SPELLING_SIZE]; /* the settings may point to it; see option_respell() */
 };
 
 struct command_line {
