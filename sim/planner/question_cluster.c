@@ -59,7 +59,7 @@ static bool describes_new_hosts(const struct short_question *question,
                                 const struct estate *estate) {
   const struct estate_options *options = &question->estate;
   return !short_question_adds_hosts(question) &&
-         (!estate->host_memory_used || estate->overcommitted) &&
+         (!estate->host_memory_used || estate->overcommitted || question->host_memory_is_new) &&
          (options->host_memory > 0 ||
           (options->host_processors > 0 && !estate->host_processors_used));
 }
@@ -75,9 +75,11 @@ static bool read_estate(struct question_cluster *cluster, struct estate *estate,
       (ok && !(question->all && describes_new_hosts(question, estate))) ||
       (question->all && question_cluster_must_choose(question, &estate->clusters)))
     return ok;
-  if (!ok && options->host_memory == 0) {
+  if (!ok && question->estate.host_memory == 0) {
     text_add(&cluster->not_working, text_get(&estate->error));
-    cluster->needs = estate->needs;
+    text_add(&cluster->tables, text_get(&estate->tables));
+    bool lacks_memory = estate->host_memory_used && options->host_memory == 0;
+    cluster->needs = lacks_memory ? "--host-memory" : estate->needs;
   }
   if (estate->domain_count > 0 && estate->domains[0].type == 0)
     text_add(&cluster->settings,
@@ -153,10 +155,13 @@ static bool import(struct question_cluster *cluster, const struct short_question
       question->question.lose != NULL || question->size || question->headroom > 0 || question->all;
   options.unchecked = question->all;
   options.converts = true;
+  if (question->host_memory_is_new)
+    options.host_memory = question->todays_memory;
   options.same_processors =
       question->all ? options.same_processors : !question->mobility && !question->question.patch;
   bool ok = read_estate(cluster, estate, question, &options);
-  text_add(&cluster->tables, text_get(&estate->tables));
+  if (cluster->tables.used == 0) /* else they have the errors of today's hosts */
+    text_add(&cluster->tables, text_get(&estate->tables));
   text_add(&cluster->notes, text_get(&estate->notes));
   cluster->clusters = estate->clusters;
   cluster->has_more_clusters = estate->has_more_clusters;
@@ -180,6 +185,7 @@ static bool import(struct question_cluster *cluster, const struct short_question
   cluster->spaces_direct = cluster->pool_assumed = estate->pool_assumed;
   cluster->placeholder_hosts = options.vms_only;
   cluster->largest_host = estate->largest_host;
+  cluster->given_memory = estate->host_memory_used && !options.vms_only ? options.host_memory : 0;
   cluster->hypervisor = estate->hypervisor;
   cluster->agents = estate->agents;
   cluster->overcommitted = estate->overcommitted;

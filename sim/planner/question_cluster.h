@@ -22,6 +22,7 @@ struct question_cluster {
   uint64_t disk_space; /* see estate_disk_space() */
   uint64_t growth;     /* of --growth, as Q32.32 */
   struct estate_host largest_host; /* of an inventory; its memory is 0 if there is none */
+  uint64_t given_memory;           /* of today's hosts for which the files state none; or 0 */
   const char *hypervisor;          /* these four are those of struct estate */
   size_t agents;
   bool overcommitted;

@@ -260,6 +260,10 @@ static bool prepare(struct turn *turn) {
                   : report_subject_build(&overview->subject, &turn->asked, NULL, turn->report));
   if (ok || is_stopped(overview))
     return true;
+  if (overview->count > 1) { /* the rows of a cluster are checked only when it is chosen */
+    text_clear(&overview->tables);
+    text_add(&overview->tables, text_get(&input->tables));
+  }
   overview->needs = overview->needs != NULL ? overview->needs : input->needs;
   for (enum question_id i = 0; i < QUESTION_COUNT; i++)
     if (turn->report->answers[i].state == ANSWER_PENDING)

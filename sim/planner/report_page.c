@@ -276,16 +276,26 @@ static void write_basis(const struct report *report, struct text *html) {
   string_list_free(&rows);
 }
 
-/* The output of all questions would repeat the report. */
-static void write_command(const struct report *report, struct text *html) {
-  struct string_list notes = {0};
-  text_format(html, "<details><summary>Command%s</summary>\n<pre>wsfcsim whatif",
+static void write_request(const struct report *report, struct text *html) {
+  if (report->entries != NULL) {
+    text_add(html, "<summary>Entries in the planner page</summary>\n<pre>");
+    quoted_xml(html, report->entries);
+    return;
+  }
+  text_format(html, "<summary>Command%s</summary>\n<pre>wsfcsim whatif",
               report->answer_count == 1 ? " output" : "");
   for (size_t i = 0; i < report->file_count; i++) {
     text_add(html, " ");
     report_element(html, "var", base_name(report->files[i]));
   }
   quoted_xml(html, report->options);
+}
+
+/* The output of all questions would repeat the report. */
+static void write_command(const struct report *report, struct text *html) {
+  struct string_list notes = {0};
+  text_add(html, "<details>");
+  write_request(report, html);
   text_add(html, "</pre>\n");
   report_split_lines(text_get(&report->clusters->notes), &notes);
   for (const char *note = NULL; (note = string_list_next(&notes, note)) != NULL;)

@@ -13,6 +13,7 @@ struct report {
   size_t file_count;
 
   const char *options; /* as they are typed after the files */
+  const char *entries; /* in place of the command: what was entered in the planner page; or NULL */
   const struct cluster_report *clusters;
   size_t cluster_count;
   size_t answer_count; /* of each cluster: 1 or QUESTION_COUNT */

@@ -28,8 +28,19 @@ static bool take_new_hosts(struct question_cluster *cluster, const struct planni
   return cluster->world != NULL;
 }
 
-static void write_heading(const struct cluster *cluster, const struct planning *sized, int change,
-                          struct cluster_report *report) {
+/* A size that is not in the files decides every answer, so the heading states it. */
+static void write_given_memory(const struct question_cluster *input, int change,
+                               struct text *text) {
+  if (input->given_memory == 0)
+    return;
+  bool is_for_all = change == 0 && input->largest_host.memory == 0;
+  text_format(text, is_for_all ? " of %s each" : " (%s where the files state no memory)",
+              wording_size(input->given_memory).text);
+}
+
+static void write_heading(const struct report_subject *subject, const struct planning *sized,
+                          int change, struct cluster_report *report) {
+  const struct cluster *cluster = world_cluster(subject->cluster->world);
   struct text *text = &report->heading;
   struct phrase hosts = wording_count(report->hosts, sized != NULL ? "new host" : "host");
   text_clear(text);
@@ -42,6 +53,7 @@ static void write_heading(const struct cluster *cluster, const struct planning *
   if (change != 0)
     text_format(text, ", %d %s than %s", change > 0 ? change : -change,
                 change > 0 ? "more" : "fewer", sized != NULL ? "needed" : "today");
+  write_given_memory(&subject->input, change, text);
   if (report->hypervisor != NULL)
     text_format(text,
                 sized != NULL        ? ", moved from %s to Hyper-V"
@@ -138,7 +150,7 @@ bool report_subject_build(struct report_subject *subject, const struct short_que
   capacity.memory = capacity_of(cluster, capacity_nodes(cluster)).memory;
   report->hosts = node_set_count(capacity_nodes(cluster));
   report->load = capacity.memory > 0 ? (double)capacity.used / (double)capacity.memory : 0;
-  write_heading(cluster, sized, change, report);
+  write_heading(subject, sized, change, report);
   write_premises(&subject->input, capacity, &request, &report->premises);
   if (report->name == NULL) /* else the table of clusters has them */
     cluster_report_say_standalone(report, " ", &report->premises);

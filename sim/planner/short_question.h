@@ -27,6 +27,8 @@ struct short_question {
   bool is_rehearsal;            /* its cluster may lack VMs, and begins with TCP/IP as under run */
   bool of_all;                  /* it is one question of --all */
   struct estate_options estate; /* for inventory files, and the hosts of --size */
+  bool host_memory_is_new;      /* estate.host_memory is never taken for that of today's hosts */
+  uint64_t todays_memory;       /* then, that of the hosts for which the files state none; or 0 */
   const char *const *files;
   size_t file_count;
   bool print; /* --study */

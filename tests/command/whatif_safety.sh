@@ -102,7 +102,7 @@ expect 0 '^Buy 2 hosts with 512 GiB' json new 'actions[0].text'
 expect 1 '^4 hosts are needed for N\+2' all dynamic-two.csv hosts-3.csv --lose any:2
 expect 0 '' all power-stats.csv --host-memory 128GiB --headroom 4GiB
 expect 0 ' need 96 GiB of the 756 GiB' all one-off.csv hosts-2.csv --hosts +1 --host-memory 512GiB
-expect 1 "^# The cluster with today's 2 hosts" all dynamic-six.csv --host-memory 128GiB
+expect 1 "^# The cluster with today's 2 hosts of 128 GiB each" all dynamic-six.csv --host-memory 128GiB
 
 # --- what to do ---
 expect 1 '^The 6 hosts are enough after 1 live migration\. Otherwise 7 ' all "$root"/clients/web/sample/*.csv --out sample

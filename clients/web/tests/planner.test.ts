@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { FIELD_GROUPS } from '../source/planner/fields';
+import { inPageWords } from '../source/planner/wording';
 import { assertAccessible } from './appearance';
 import {
   assertSaysWhatToDo,
@@ -146,16 +147,12 @@ void test('the first advice warns of the processor load, and clusters of one nam
       [`${name}-vinfo.csv`, `${name}-vhost.csv`].map((file) =>
         writeInput(file, readFileSync(source(`tests/vectors/refuted/${file}`))),
       );
-    const report = async () => {
-      await planner.finished();
-      return planner.page.locator('.report').innerText();
-    };
     await planner.choose(...sheets('busy'));
-    assert.match(await report(), /What to do\s+Measure the processor load.* 150 %/);
+    assert.match(await planner.report(), /What to do\s+Measure the processor load.* 150 %/);
     await planner.choose(...sheets('same-name'));
-    assert.match(await report(), /^2 clusters/);
+    assert.match(await planner.report(), /^2 clusters/);
     await planner.page.getByLabel('Lima/Cluster01 (10 VMs, 2 hosts)').check();
-    assert.match(await report(), /^Cluster01 with today's 2 hosts[^]*Not N\+1/);
+    assert.match(await planner.report(), /^Cluster01 with today's 2 hosts[^]*Not N\+1/);
   }));
 
 void test("the sample, the collector's file and every field of the form work", () =>
@@ -195,7 +192,7 @@ void test('the page asks for what the files lack', () =>
   open(async (planner, lab) => {
     const { page } = planner;
     await planner.choose(writeInput('list.csv', 'Gerät,Größe in GB,Rechenwerke\nA,60,32\nB,50,32\nC,4,32\n'));
-    await page.getByRole('heading', { name: 'Which columns have the names and the memory?' }).waitFor();
+    assert.match(await planner.failure(), /^list.csv: expected a name column/);
     await assertAccessible(page);
     await page.locator('main').getByLabel('Gerät').selectOption('Name');
     await page.locator('main').getByLabel('Größe in GB').selectOption('Memory');
@@ -204,7 +201,7 @@ void test('the page asks for what the files lack', () =>
     await page.getByLabel('Memory of a host').fill('128');
     await planner.click('Make the report');
     await page.getByText('Buy 2 hosts with 128 GiB.').waitFor();
-    await page.getByLabel('Rechenwerke').selectOption('Processors');
+    await planner.assign('list.csv', 'Rechenwerke', 'Processors');
     await planner.enter('Virtual per logical CPU', '1');
     await page.getByLabel('Logical processors of a host').fill('32');
     await planner.click('Make the report');
@@ -231,11 +228,11 @@ void test('the page asks for what the files lack', () =>
       writeInput('vms.csv', 'VM,Host,MemoryGB\nA,H1,8\nB,H9,8\n'),
       writeInput('hosts.csv', 'Host,MemoryGB\nH1,64\n'),
     );
-    await planner.enter('Memory of a new host', '');
-    await planner.enter('Logical CPUs of a host', '');
-    await planner.enter('Virtual per logical CPU', '');
-    await page.getByText('add it with “Memory of a new host”').waitFor();
-    await planner.finished();
+    assert.match(await planner.failure(), /'H9': this host is not in the host files; enter the memory/);
+    await page.getByLabel('Today’s hosts have this much').check();
+    await page.getByLabel('Memory of a host').fill('32');
+    await planner.click('Make the report');
+    assert.match(await planner.report(), /today's 2 hosts \(32 GiB where the files state no memory\)/);
     assert.doesNotMatch(await page.locator('#page').innerText(), /--[a-z]/);
   }));
 
@@ -259,7 +256,10 @@ void test('bad files get the messages of the command line, and names stay text',
       writeInput('<img src=x>.json', '[{"Name": "A",'),
     ]) {
       await planner.choose(name);
-      assert.equal(`wsfcsim: whatif: ${await planner.failure()}\n`, whatif(name, '--all').stderr);
+      assert.equal(
+        `wsfcsim: whatif: ${await planner.failure()}\n`,
+        inPageWords(whatif(name, '--all').stderr),
+      );
     }
     const markup = '<img src=x onerror=a()>';
     await planner.choose(

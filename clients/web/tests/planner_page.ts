@@ -1,9 +1,10 @@
 // Opens the planner page in Chromium, and works it as a planner would.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
+import { reportInPageWords } from '../source/planner/wording';
 import { folder, setting, wsfcsim } from './lab_page';
 
 /** What is left of a laptop's screen at a scale of 150 %. */
@@ -59,16 +60,16 @@ export function whatif(...words: string[]): { stdout: string; stderr: string } {
   return spawnSync(setting('WSFCSIM'), ['whatif', ...words], { encoding: 'utf8', cwd: folder });
 }
 
-/** The report of the command line, without the date and the command. */
+/** The report of the command line, in the words of the page, without the date and the command. */
 export function commandReport(...words: string[]): string {
   whatif(...words, '--all', '--out', 'results');
-  return comparable(join(folder, 'results', 'report.html'));
+  return reportInPageWords(comparable(join(folder, 'results', 'report.html')));
 }
 
 export function comparable(path: string): string {
   return readFileSync(path, 'utf8')
     .replace(/<dd>\d{4}-\d\d-\d\d<\/dd>/, '')
-    .replace(/<pre>wsfcsim whatif.*/, '');
+    .replace(/<summary>(Command|Entries in the planner page)<[^]*?<\/pre>/, '');
 }
 
 export class PlannerPage {
@@ -85,15 +86,34 @@ export class PlannerPage {
     await this.page.locator('main input[type=file]').setInputFiles(names.map((name) => join(folder, name)));
   }
 
-  async drop(name: string): Promise<void> {
+  async drop(...names: string[]): Promise<void> {
     await this.page.evaluate(
-      ({ file, bytes }) => {
+      (dropped) => {
         const dataTransfer = new DataTransfer();
-        dataTransfer.items.add(new File([new Uint8Array(bytes)], file));
+        for (const { name, bytes, lastModified } of dropped)
+          dataTransfer.items.add(new File([new Uint8Array(bytes)], name, { lastModified }));
         document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
       },
-      { file: name, bytes: [...readFileSync(join(folder, name))] },
+      names.map((name) => ({
+        name: basename(name),
+        bytes: [...readFileSync(join(folder, name))],
+        lastModified: statSync(join(folder, name)).mtimeMs,
+      })),
     );
+  }
+
+  /** Its entry in "What was read". */
+  file(name: string): Locator {
+    return this.page.getByRole('listitem', { name, exact: true });
+  }
+
+  /** Selects an entry in the list of a column, or in the list "The rows are" of the file's first table. */
+  async assign(file: string, list: string, meaning: string): Promise<void> {
+    await this.finished();
+    const field = this.page.locator('label', { hasText: new RegExp(`^${list}`) });
+    const table = this.file(file).locator('.table details', { has: field }).first();
+    if ((await table.getAttribute('open')) === null) await table.locator('summary').click();
+    await table.locator(field).locator('select').selectOption({ label: meaning });
   }
 
   async enter(label: string, value: string): Promise<void> {
@@ -106,13 +126,19 @@ export class PlannerPage {
 
   async finished(): Promise<void> {
     await this.page
-      .locator('main[aria-busy=false] :is(.report, [role=alert])')
+      .locator('main[aria-busy=false] :is(.report, [role=alert], .question)')
       .first()
       .waitFor({ timeout: 300_000 });
   }
 
   async failure(): Promise<string> {
     await this.finished();
-    return (await this.page.locator('#failure').textContent()) ?? '';
+    return (await this.page.locator('#failure, .error').allTextContents()).join('\n');
+  }
+
+  async report(): Promise<string> {
+    await this.finished();
+    const reports = await this.page.locator('.report').allInnerTexts();
+    return reports.join('');
   }
 }

@@ -6,7 +6,7 @@
 #include "sim/planner/question_overview.h"
 #include "sim/planner/report_html.h"
 #include "sim/planner/report_page.h"
-#include "sim/scenario/language/quoting.h"
+#include "sim/scenario/language/option_spelling.h"
 #include "sim/text/json_writer.h"
 #include <assert.h>
 #include <stdlib.h>
@@ -14,9 +14,14 @@
 
 IMPORT(progress) void page_progress(double done, double all);
 
-static struct short_question asked = {.all = true, .estate = ESTATE_OPTIONS_USUAL};
-static struct text options; /* as they would be typed */
+static struct short_question asked = {
+    .all = true, .host_memory_is_new = true, .estate = ESTATE_OPTIONS_USUAL};
 static struct overview overview;
+
+/* The only value of the page that the command line has no option for. */
+static const struct command_option todays_memory_option = {
+    "--todays-memory", OPTION_QUANTITY("SIZE", struct short_question, todays_memory),
+    .quantity = QUANTITY_BYTES, .least = 1};
 
 /* For libcsv.wasm, which cannot take these addresses itself (packaging/libcsv_module.sh). */
 EXPORT(realloc_address) void *(*planner_realloc_address(void))(void *, size_t) {
@@ -33,16 +38,16 @@ EXPORT(addFile) enum page_outcome planner_add_file(const char *name, double size
 
 /* `value` is ignored for a flag. */
 EXPORT(setOption) enum page_outcome planner_set_option(const char *name, const char *value) {
-  size_t field = 0;
-  const struct command_option *option = short_question_option(name, &field);
+  char spelling[OPTION_SPELLING_SIZE];
+  size_t field = todays_memory_option.field;
+  const struct command_option *option = strcmp(name, todays_memory_option.name) == 0
+                                            ? &todays_memory_option
+                                            : short_question_option(name, &field);
   assert(option != NULL);
-  char *kept =
-      text_duplicate(value); /* the question may point to it as long as the instance lives */
+  /* The question may point to it as long as the instance lives. */
+  char *kept = text_duplicate(option_respell(option->quantity, value, spelling));
   if (kept == NULL)
     return OUTCOME_OUT_OF_MEMORY;
-  text_format(&options, " %s", name);
-  if (option->value != NULL)
-    text_format(&options, " %s", AS_SHELL(value));
   if (option->read(option, kept, (char *)&asked + field))
     return OUTCOME_DONE;
   option_refuse(option, value, page_new_result());
@@ -58,7 +63,6 @@ EXPORT(begin) enum page_outcome planner_begin(void) {
   asked.files = page_files_names(&asked.file_count);
   assert(asked.file_count > 0);
   const char *mistake = short_question_check(&asked);
-  text_add(&options, " --all");
   bool opened = overview_open(
       &overview,
       &(struct overview_request){
@@ -76,21 +80,20 @@ EXPORT(answerNext) enum page_outcome planner_answer_next(void) {
   return OUTCOME_DONE;
 }
 
-static void put_report(const char *date, struct text *json) {
+static void put_report(const char *date, const char *entries, struct text *json) {
   struct text html = {0};
   const struct report report = {.date = date,
                                 .version = WSFCSIM_VERSION,
                                 .files = asked.files,
                                 .file_count = asked.file_count,
-
-                                .options = text_get(&options),
+                                .entries = entries,
                                 .clusters = overview.reports,
                                 .cluster_count = overview.count,
                                 .answer_count = QUESTION_COUNT};
   json_begin_object(json, "report");
   report_write_article(&report, &html);
   json_put_string(json, "article", text_get(&html));
-  json->failed = json->failed || html.failed || options.failed;
+  json->failed = json->failed || html.failed;
   text_clear(&html);
   report_write_document(&report, &html);
   json_put_string(json, "document", text_get(&html));
@@ -127,10 +130,18 @@ static void put_warnings(struct text *json) {
   text_free(&text);
 }
 
-/* The result is a Standing of clients/web/source/planner/job.ts. */
-EXPORT(standing) enum page_outcome planner_standing(const char *date) {
+/* The command line still sizes new hosts then, but the page shows no verdict beside an error. */
+static bool has_wrong_hosts(struct text *error) {
+  if (overview.count == 1)
+    text_add(error, text_get(&overview.subject.input.not_working));
+  return error->used > 0;
+}
+
+/* The result is a Standing of clients/web/source/planner/job.ts.  `entries` is that of
+ * struct report. */
+EXPORT(standing) enum page_outcome planner_standing(const char *date, const char *entries) {
   struct text *json = page_new_result(), error = {0};
-  bool has_failed = overview_has_failed(&overview, &error);
+  bool has_failed = overview_has_failed(&overview, &error) || has_wrong_hosts(&error);
   json_begin_object(json, NULL);
   json_put_number(json, "answered", overview.answered);
   json_put_number(json, "questions", overview.count * QUESTION_COUNT);
@@ -145,7 +156,7 @@ EXPORT(standing) enum page_outcome planner_standing(const char *date) {
   put_clusters(&overview.clusters, json);
   json_put_sequence(json, "tables", &overview.tables);
   if (overview.answered > 0 && !has_failed)
-    put_report(date, json);
+    put_report(date, entries, json);
   json_end_object(json);
   return page_outcome(true);
 }

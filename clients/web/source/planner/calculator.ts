@@ -64,7 +64,7 @@ export class Calculator extends WasmModule {
     if (!this.setOptions()) return;
     this.call('begin');
     for (;;) {
-      const standing = JSON.parse(this.ask('standing', this.job.date)) as Standing;
+      const standing = JSON.parse(this.ask('standing', this.job.date, this.job.entries)) as Standing;
       this.tell({ standing, memoryBytes: this.memory.buffer.byteLength });
       if (standing.next === undefined) return;
       this.call('answerNext');

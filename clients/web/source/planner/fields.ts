@@ -62,17 +62,18 @@ export const FIELD_GROUPS: { title: string; open?: boolean; fields: Field[] }[] 
   },
 ];
 
-const LABELS = new Map([
-  ...FIELD_GROUPS.flatMap(({ fields }) => fields).map(({ option, label }) => [option, label] as const),
-  ['--cluster', 'Clusters'],
-  ['--column', 'Columns'],
-]);
+export const FIELDS = FIELD_GROUPS.flatMap(({ fields }) => fields);
 
-/** The simulator's messages name options, which the page calls by the labels of their fields. */
-export function withLabels(message: string): string {
-  return message
-    .replace(/(^|\n|>)--(size|lose|patch): /g, '$1')
-    .replace(/(?<![\w-])(--[a-z-]+)( SIZE| NAME| N\b)?/g, (whole, option: string) =>
-      LABELS.has(option) ? `“${LABELS.get(option) ?? ''}”` : whole,
-    );
+/** Completes what was typed. A number alone gets the unit of the example, and a number of hosts its sign. */
+export function completed({ option, example = '' }: Field, typed: string): string {
+  const value = typed.trim().replace(/\s+/g, ' ');
+  if (option === '--hosts') {
+    const [, sign, count, word = ''] =
+      /^([-+−–]?) ?(\d+)((?: more| fewer| less)?)(?: hosts?)?$/i.exec(value) ?? [];
+    const isFewer = /[-−–]/.test(sign ?? '') || /fewer|less/i.test(word);
+    return count === undefined ? value : `${isFewer ? '-' : '+'}${count}`;
+  }
+  const unit = /^\d+( ?[A-Za-z%]+)$/.exec(example)?.[1];
+  // A reserve has two units.
+  return unit !== undefined && option !== '--reserve' && /^[\d., ]+$/.test(value) ? value + unit : value;
 }

@@ -1,5 +1,5 @@
 // The form for hosts, growth, limits and storage.
-import { type Field, FIELD_GROUPS } from './fields';
+import { completed, type Field, FIELD_GROUPS, FIELDS } from './fields';
 import type { Option } from './job';
 import { failure, setOptions } from './plan';
 
@@ -42,33 +42,14 @@ function Input({ field }: { field: Field }) {
   );
 }
 
-/** A number alone gets the unit of the field's example, visibly. A reserve has two units. */
-function addUnits(form: HTMLFormElement): void {
-  for (const { option, example = '' } of FIELD_GROUPS.flatMap(({ fields }) => fields)) {
-    const input = form.elements.namedItem(option) as HTMLInputElement;
-    const unit = /^\d+( ?[A-Za-z%]+)$/.exec(example)?.[1];
-    if (unit !== undefined && option !== '--reserve' && /^[\d.]+$/.test(input.value.trim()))
-      input.value = input.value.trim() + unit;
-  }
-}
-
 function submit(event: SubmitEvent): void {
+  const form = event.currentTarget as HTMLFormElement;
   event.preventDefault();
-  addUnits(event.currentTarget as HTMLFormElement);
-  const values = [...new FormData(event.currentTarget as HTMLFormElement)];
-  setOptions(
-    values
-      .map(([option, value]): Option => [option, (value as string).replace(/\s/g, '')])
-      .filter(([, value]) => value !== ''),
-  );
-}
-
-/** Fills in a field as if the planner had, and submits the form. */
-export function fill(option: string, value: string): void {
-  const input = document.querySelector<HTMLInputElement>(`aside input[name='${option}']`);
-  if (input === null) return;
-  input.value = value;
-  input.form?.requestSubmit();
+  for (const field of FIELDS.filter(({ example }) => example !== undefined)) {
+    const input = form.elements.namedItem(field.option) as HTMLInputElement;
+    input.value = completed(field, input.value);
+  }
+  setOptions(([...new FormData(form)] as Option[]).filter(([, value]) => value !== ''));
 }
 
 export function Form() {

@@ -1,4 +1,4 @@
-// Where files come from: the first screen, and the lists of files and clusters.
+// Where files come from: the first screen, and the list of clusters.
 import { useRef } from 'preact/hooks';
 import { download } from '../state/download';
 import {
@@ -7,15 +7,13 @@ import {
   chosenClusters,
   clusters,
   embeddedFile,
-  files,
-  removeFile,
   SAMPLE_FILES,
   showSample,
 } from './plan';
 
 const COLLECTOR = 'Export-WsfcsimInventory.ps1';
 
-function ChooseFiles({ label, main }: { label: string; main?: boolean }) {
+export function ChooseFiles({ label, main }: { label: string; main?: boolean }) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -114,34 +112,6 @@ export function Welcome() {
       </div>
       <About />
     </div>
-  );
-}
-
-export function Files() {
-  return (
-    <section>
-      <div class="heading">
-        <h2>Files</h2>
-        <ChooseFiles label="Add files" />
-      </div>
-      <ul class="files">
-        {files.value.map((file) => (
-          <li key={file.name}>
-            <span>{file.name}</span>
-            <button
-              type="button"
-              class="link"
-              aria-label={`Remove ${file.name}`}
-              onClick={() => {
-                removeFile(file);
-              }}
-            >
-              Remove
-            </button>
-          </li>
-        ))}
-      </ul>
-    </section>
   );
 }
 

@@ -10,6 +10,8 @@ export interface Job {
   files: SentFile[];
   options: Option[];
   date: string;
+  /** The options in the words of the page, for the end of the report. */
+  entries: string;
 }
 
 export interface ListedCluster {
@@ -18,13 +20,33 @@ export interface ListedCluster {
   content: string;
 }
 
-/** A file or a sheet. sim/estate/estate_sources.c writes it. */
+export interface Column {
+  header: string;
+  example: string;
+  used: boolean;
+  /** A word of the option --column; null if the column is not used, or that option has no word for it. */
+  meaning: string | null;
+}
+
+/** A file or a sheet. sim/estate/table_list.c writes it. */
 export interface Table {
   name: string;
-  /** What a row is, such as "VM"; null if the header was not understood. */
-  element: string | null;
+  /** The name of the file that holds it. */
+  file: string;
+  /** What a row is; null if the table was not read. */
+  element: 'VM' | 'host' | 'group' | null;
+  /** Why it was left out. */
+  ignored: string | null;
   rows: number;
-  columns: { header: string; example: string; used: boolean }[];
+  /** Each is also a line of Standing.error. A disagreement of two tables stands in both. */
+  errors: string[];
+  columns: Column[];
+}
+
+/** HTML, in which the simulator has escaped all text. */
+export interface Report {
+  article: string;
+  document: string;
 }
 
 /** The state after a question. sim/browser/planner/planner_exports.c writes it. */
@@ -33,7 +55,7 @@ export interface Standing {
   questions: number;
   /** The question that is being answered, unless the job is finished. */
   next?: string;
-  /** Why no question has an answer. */
+  /** Why there is no report. */
   error?: string;
   /** An option whose value the files lack. */
   needs?: string;
@@ -41,8 +63,7 @@ export interface Standing {
   warnings: string[];
   clusters: ListedCluster[];
   tables: Table[];
-  /** HTML, in which the simulator has escaped all text. */
-  report?: { article: string; document: string };
+  report?: Report;
 }
 
 export type News =

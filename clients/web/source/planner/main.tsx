@@ -4,29 +4,47 @@ import '../../../../sim/planner/report.css';
 import { ManualLink } from '../parts/manual_link';
 import { download } from '../state/download';
 import '../style/colours.css';
-import { withLabels } from './fields';
 import { Form } from './form';
-import { About, Clusters, Files, Welcome } from './inputs';
-import { activity, addFiles, calculate, failure, files, standing, stop, trials } from './plan';
+import { About, Clusters, Welcome } from './inputs';
+import type { Report } from './job';
+import {
+  activity,
+  addFiles,
+  calculate,
+  failure,
+  files,
+  isUnsettled,
+  report,
+  standing,
+  stop,
+  tables,
+  trials,
+  whenReady,
+  withReport,
+} from './plan';
 import './planner.css';
-import { Question, Reading } from './reading';
-
-/** The reason for a missing answer is a message of the simulator. */
-function withLabelledReasons(html: string): string {
-  return html.replace(/<p class="reason">[^<]*/g, withLabels);
-}
-
-/** Without a report, what was read is shown in its place. */
-function hasEndedEarly(): boolean {
-  return standing.value?.error !== undefined;
-}
+import { Answers, openQuestion, Question } from './questions';
+import { errorsOf, Reading } from './reading';
+import { inPageWords, reportInPageWords } from './wording';
 
 function isFinished(): boolean {
-  return activity.value === 'idle' && standing.value?.report !== undefined && failure.value === undefined;
+  return activity.value === 'idle' && report.value !== undefined && failure.value === undefined;
+}
+
+function save({ document }: Report): void {
+  download('cluster-report.html', reportInPageWords(document));
+}
+
+/** The report is drawn before the next frame. */
+function printPage(): void {
+  requestAnimationFrame(() => {
+    print();
+  });
 }
 
 function Toolbar() {
-  const report = standing.value?.report;
+  // A click leaves a field, which starts a job. The buttons must still take that click.
+  const disabled = report.value === undefined && activity.value !== 'working';
   return (
     <header class="bar">
       <b>wsfcsim planner</b>
@@ -37,18 +55,18 @@ function Toolbar() {
           <button
             type="button"
             class="main"
-            disabled={report === undefined}
+            disabled={disabled}
             onClick={() => {
-              download('cluster-report.html', withLabelledReasons(report?.document ?? ''));
+              withReport(save);
             }}
           >
             Save the report
           </button>
           <button
             type="button"
-            disabled={report === undefined}
+            disabled={disabled}
             onClick={() => {
-              print();
+              withReport(printPage);
             }}
           >
             Print
@@ -76,6 +94,8 @@ function Progress() {
     <div class="progress">
       <span role="status">
         {next === undefined ? 'Starting…' : `Question ${answered + 1} of ${questions}: ${next}`}
+        {whenReady.value !== undefined &&
+          ` The report is ${whenReady.value === save ? 'saved' : 'printed'} when it is ready.`}
       </span>
       <span class="hint">{all > 0 && `${done} of ${all} trials`}</span>
       <progress aria-label="Progress" max={questions} value={answered + (all > 0 ? done / all : 0)} />
@@ -86,38 +106,38 @@ function Progress() {
   );
 }
 
-function Result() {
-  const report = standing.value?.report;
-  const problem = failure.value;
-  const needs = standing.value?.needs;
+/** It has the errors that stand beside no file. */
+function Failure() {
+  const beside = tables.value.flatMap(({ errors }) => errors);
+  const lines = failure.value?.text.split('\n').filter((line) => !beside.includes(line)) ?? [];
+  return (
+    <div class="notice failure" role="alert">
+      <h2>{report.value ? 'The report is incomplete' : 'There is no report yet'}</h2>
+      {lines.length > 0 && <p id="failure">{inPageWords(lines.join('\n'))}</p>}
+      {lines.length === 0 && <p>The errors are marked below. Remove a wrong file, or say how to read it.</p>}
+    </div>
+  );
+}
 
+function Result() {
+  const shown = report.value;
+  const hasErrors = tables.value.some((table) => errorsOf(table).length > 0);
+  const question = openQuestion();
+  const hasFailed = failure.value !== undefined && question === undefined;
   return (
     <>
-      {report === undefined && <h1 class="unseen">Cluster planning report</h1>}
-      {needs !== undefined && needs !== '--column' && <Question option={needs} />}
-      {needs === '--column' && (
-        <div class="notice" role="alert">
-          <h2>Which columns have the names and the memory?</h2>
-          <p id="failure" class="hint">
-            {problem?.text}
-          </p>
-        </div>
-      )}
-      {problem !== undefined && needs === undefined && (
-        <div class="notice failure" role="alert">
-          <h2>{report ? 'The report is incomplete' : 'There is no report'}</h2>
-          <p id="failure">{problem.text}</p>
-        </div>
-      )}
+      {shown === undefined && <h1 class="unseen">Cluster planning report</h1>}
+      {question !== undefined && <Question key={question} option={question} />}
+      {(hasFailed || (isUnsettled.value && hasErrors)) && <Failure />}
       {standing.value?.warnings.map((warning) => (
         <p key={warning} class="notice" role="status">
-          {withLabels(warning)}
+          {inPageWords(warning)}
         </p>
       ))}
-      {hasEndedEarly() && <Reading />}
-      {report !== undefined && (
+      {isUnsettled.value && <Reading />}
+      {shown !== undefined && (
         // eslint-disable-next-line no-restricted-syntax -- sim/planner has escaped all text, as in report.html
-        <div class="paper" dangerouslySetInnerHTML={{ __html: withLabelledReasons(report.article) }} />
+        <div class="paper" dangerouslySetInnerHTML={{ __html: reportInPageWords(shown.article) }} />
       )}
     </>
   );
@@ -128,14 +148,15 @@ function Page() {
   return (
     <>
       <Toolbar />
-      {/* It stays in the page without files, so that the form keeps its values. */}
-      <aside aria-label="Input" hidden={!hasFiles}>
-        <Files />
-        {!hasEndedEarly() && <Reading />}
-        <Clusters />
-        <Form />
-        <About />
-      </aside>
+      {hasFiles && (
+        <aside aria-label="Input">
+          {!isUnsettled.value && <Reading />}
+          <Answers />
+          <Clusters />
+          <Form />
+          <About />
+        </aside>
+      )}
       <main aria-busy={activity.value === 'working'}>
         <Progress />
         {/* It stays in the page, because a screen reader announces only a change of its text. */}

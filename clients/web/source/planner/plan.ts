@@ -1,10 +1,10 @@
 // What the planner has given, and the job that makes the report. A change starts a new job.
-import { batch, signal } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import { errorText } from '../format';
 import { decodeBase64, embedded, workerAddress } from '../worker/embedded';
 import { prepareFiles } from '../worker/sent_file';
-import { withLabels } from './fields';
-import type { Job, ListedCluster, News, Option, Standing, Table } from './job';
+import type { Job, ListedCluster, News, Option, Report, Standing, Table } from './job';
+import { describeOption } from './wording';
 
 export const SAMPLE_FILES = ['sample-vms.csv', 'sample-hosts.csv'];
 
@@ -16,10 +16,31 @@ export const trials = signal({ done: 0, all: 0 });
 export const failure = signal<{ text: string; option?: string } | undefined>(undefined);
 export const activity = signal<'idle' | 'working' | 'stopped'>('idle');
 
-/** They stay while a new job runs, so that the form does not jump. */
+/** They stay while a new job runs, so that no control moves away under the pointer. */
 export const tables = signal<Table[]>([]);
-/** What the planner has said that columns mean, by their headers. */
-export const meanings = signal(new Map<string, string>());
+/** The last reading of the files has ended with an error. This stays too. */
+export const isUnsettled = signal(false);
+
+/** The files that have taken the place of an earlier one of their name. */
+export const replacements = new WeakSet<File>();
+
+/** What the planner has said that a table or a column means. It ends with its file. */
+interface Assignment {
+  file: string;
+  option: '--table' | '--column';
+  subject: string;
+  meaning: string;
+  description: string;
+}
+const assignments = signal<Assignment[]>([]);
+
+/** What the planner has answered about values that the files lack. It ends when they may have come. */
+export const answers = signal<Option[]>([]);
+
+/** What to do with the report when the job has finished it. */
+export const whenReady = signal<((report: Report) => void) | undefined>(undefined);
+
+export const report = computed(() => standing.value?.report);
 
 let options: Option[] = [];
 let isSample = false;
@@ -37,22 +58,49 @@ function end(state: 'idle' | 'stopped'): void {
 }
 
 export function stop(): void {
+  whenReady.value = undefined;
   end('stopped');
+}
+
+function finish(): void {
+  const waiting = whenReady.value;
+  whenReady.value = undefined;
+  end('idle');
+  if (report.value !== undefined && failure.value === undefined) waiting?.(report.value);
+}
+
+/** Tables that disagree about one of several clusters leave no cluster a verdict: one of them is out of date. */
+function endedByDisagreement(news: Standing): Standing {
+  const lines = news.tables.flatMap(({ errors }) => errors);
+  if (news.error !== undefined || new Set(lines).size === lines.length) return news;
+  return { ...news, error: lines.join('\n'), next: undefined, report: undefined };
+}
+
+/** An error that is found after the reading, such as a VM that does not fit, also begins with its table. */
+function withLaterErrors(table: Table, error = ''): Table {
+  const own = error.split('\n').filter((line) => line.startsWith(`${table.name}:`));
+  return { ...table, errors: [...new Set([...table.errors, ...own])] };
+}
+
+function takeStanding(news: Standing): void {
+  if (news.clusters.length > 0) clusters.value = news.clusters;
+  standing.value = news;
+  trials.value = { done: 0, all: 0 };
+  if (news.answered === 0) return;
+  tables.value = news.tables.map((table) => withLaterErrors(table, news.error));
+  isUnsettled.value = news.error !== undefined;
+  if (news.error !== undefined) failure.value = { text: news.error };
+  if (news.next === undefined) finish();
 }
 
 function receive(news: News): void {
   if ('trials' in news) {
     trials.value = news.trials;
   } else if ('failure' in news) {
-    failure.value = { text: withLabels(news.failure), option: news.option };
-    end('idle');
+    failure.value = { text: news.failure, option: news.option ?? /^(--[a-z-]+): /.exec(news.failure)?.[1] };
+    finish();
   } else {
-    if (news.standing.clusters.length > 0) clusters.value = news.standing.clusters;
-    if (news.standing.answered > 0) tables.value = news.standing.tables;
-    standing.value = news.standing;
-    trials.value = { done: 0, all: 0 };
-    if (news.standing.error !== undefined) failure.value = { text: withLabels(news.standing.error) };
-    if (news.standing.next === undefined) end('idle');
+    takeStanding(endedByDisagreement(news.standing));
     document.body.dataset.memoryBytes = String(news.memoryBytes); // for the test of its limit
   }
 }
@@ -64,14 +112,22 @@ function today(): string {
 }
 
 function startWorker(): void {
+  const entered = [
+    ...chosenClusters.value.map((name): Option => ['--cluster', name]),
+    ...answers.value,
+    ...options,
+  ];
   const job: Omit<Job, 'files'> = {
     modules: [embedded('planner.wasm'), embedded('libcsv.wasm')],
     options: [
-      ...chosenClusters.value.map((name): Option => ['--cluster', name]),
-      ...[...meanings.value].map(([header, meaning]): Option => ['--column', `${header}=${meaning}`]),
-      ...options,
+      ...assignments.value.map(({ option, subject, meaning }): Option => [option, `${subject}=${meaning}`]),
+      ...entered,
     ],
     date: today(),
+    entries:
+      [...assignments.value.map(({ description }) => description), ...entered.map(describeOption)].join(
+        '\n',
+      ) || 'None',
   };
   const started = new Worker((address ??= workerAddress()));
   started.addEventListener('message', (event: MessageEvent<News>) => {
@@ -81,7 +137,8 @@ function startWorker(): void {
       });
   });
   started.addEventListener('error', (event) => {
-    receive({ failure: `The simulator could not run in this browser (${event.message || 'no worker'}).` });
+    if (started === worker)
+      receive({ failure: `The simulator could not run in this browser (${event.message || 'no worker'}).` });
   });
   void prepareFiles(files.value).then((sent) => started.postMessage({ ...job, files: sent } satisfies Job));
   worker = started;
@@ -102,25 +159,58 @@ export function calculate(): void {
   });
 }
 
-function setFiles(given: File[]): void {
-  files.value = given;
+/** For a change after which the files may list other clusters. */
+function readAgain(): void {
   clusters.value = [];
-  tables.value = [];
-
   chosenClusters.value = [];
   calculate();
 }
 
-/** A file replaces an earlier one of its name, and the sample. */
+function setFiles(given: File[]): void {
+  const kept = new Set(files.value.filter((file) => given.includes(file)).map(({ name }) => name));
+  batch(() => {
+    files.value = given;
+    tables.value = tables.value.filter(({ file }) => kept.has(file));
+    assignments.value = assignments.value.filter(({ file }) => kept.has(file));
+    if (kept.size === 0) isUnsettled.value = false;
+    if (given.length === 0) {
+      options = answers.value = [];
+      whenReady.value = undefined;
+    }
+    readAgain();
+  });
+}
+
+/** "VMs.csv" becomes "VMs (2).csv" if one of the others has its name. */
+function withOwnName(file: File, others: File[]): File {
+  let { name } = file;
+  for (let number = 2; others.some((other) => other.name === name); number++)
+    name = file.name.replace(/(\.[^.]*)?$/, ` (${number})$1`);
+  return name === file.name ? file : new File([file], name, { lastModified: file.lastModified });
+}
+
+/** A file replaces the sample, and one of its name that was added before and is not newer. */
 export function addFiles(added: File[]): void {
   if (added.length === 0) return;
-  const all = [...(isSample ? [] : files.value), ...added];
+  const all = isSample ? [] : [...files.value];
+  for (const file of added) {
+    const at = all.findIndex(
+      (other) =>
+        other.name === file.name && other.lastModified <= file.lastModified && !added.includes(other),
+    );
+    if (at < 0) {
+      all.push(withOwnName(file, all));
+    } else {
+      all[at] = file;
+      replacements.add(file);
+    }
+  }
   isSample = false;
-  setFiles([...new Map(all.map((file) => [file.name, file])).values()]);
+  answers.value = [];
+  setFiles(all);
 }
 
 export function removeFile(removed: File): void {
-  meanings.value = new Map();
   setFiles(files.value.filter((file) => file !== removed));
 }
 
@@ -135,13 +225,52 @@ export function chooseCluster(name: string, chosen: boolean): void {
   calculate();
 }
 
-export function setMeaning(header: string, meaning: string): void {
-  const others = [...meanings.value].filter(([other]) => other !== header);
-  meanings.value = new Map(meaning === '' ? others : [...others, [header, meaning]]);
+/** A column goes by its number, because its header may be empty or repeated. */
+function subjectOf(table: Table, column?: number): string {
+  return column === undefined ? table.name : `${table.name}:#${column + 1}`;
+}
+
+/** What the planner has said about a table, or about one of its columns; or ''. */
+export function assignedMeaning(table: Table, column?: number): string {
+  return assignments.value.find(({ subject }) => subject === subjectOf(table, column))?.meaning ?? '';
+}
+
+/** The meaning '' withdraws what the planner has said. */
+export function assign(table: Table, column: number | undefined, meaning: string, label: string): void {
+  const subject = subjectOf(table, column);
+  const option = column === undefined ? '--table' : '--column';
+  const name = column === undefined ? table.name : `${table.name}, ${table.columns[column]?.header ?? ''}`;
+  const others = assignments.value.filter((other) => other.subject !== subject);
+  batch(() => {
+    assignments.value =
+      meaning === ''
+        ? others
+        : [...others, { file: table.file, option, subject, meaning, description: `${name}: ${label}` }];
+    // Only the columns of a list of VMs cannot bring the sizes of hosts.
+    if (column === undefined || table.element !== 'VM') answers.value = [];
+    readAgain();
+  });
+}
+
+/** It replaces an answer that was refused. Without a value, it withdraws the answer. */
+export function answer(option: string, value?: string): void {
+  const others = answers.value.filter(([other]) => other !== option && other !== failure.value?.option);
+  answers.value = value === undefined ? others : [...others, [option, value]];
   calculate();
+}
+
+export function hasOption(name: string): boolean {
+  return options.some(([option]) => option === name);
 }
 
 export function setOptions(given: Option[]): void {
   options = given;
+  answers.value = answers.value.filter(([answered]) => !given.some(([option]) => option === answered));
   calculate();
+}
+
+/** Uses the report at once, or when the running job has finished it. */
+export function withReport(use: (report: Report) => void): void {
+  if (activity.value === 'working') whenReady.value = use;
+  else if (report.value !== undefined) use(report.value);
 }

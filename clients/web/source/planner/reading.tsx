@@ -1,110 +1,221 @@
-// What was read from the files, and the questions about what is missing in them.
-import { fill } from './form';
+// "What was read": each file with its tables, their errors, and the lists that change how they are read.
+import { ChooseFiles } from './inputs';
 import type { Table } from './job';
-import { meanings, setMeaning, tables } from './plan';
+import { assign, assignedMeaning, files, isUnsettled, removeFile, replacements, tables } from './plan';
+import { inPageWords } from './wording';
+
+/** The words of the option --table, and their labels. */
+const KINDS = { vms: 'VMs', hosts: 'Hosts', roles: 'Cluster roles', nothing: 'Left out' };
+
+const ELEMENTS = {
+  VM: { kind: 'vms', noun: 'VM' },
+  host: { kind: 'hosts', noun: 'host' },
+  group: { kind: 'roles', noun: 'role' },
+};
 
 /** The words of the option --column, and their labels. */
 const MEANINGS = {
-  '': 'Not used',
   name: 'Name',
   host: 'Host of the VM',
   cluster: 'Cluster',
-  state: 'Power state',
+  state: 'State',
+  hoststate: 'State of the host',
+  clustered: 'Is clustered',
   memory: 'Memory',
   demand: 'Memory demand',
   processors: 'Processors',
   disk: 'Used disk space',
+  nothing: 'Not used',
 };
 
-const QUESTIONS: Record<string, { title: string; why: string; label: string; example: string }> = {
-  '--host-memory': {
-    title: 'How much memory does a host have?',
-    why: 'The files do not say. Enter the memory of the hosts that you have or plan, or add a list of hosts.',
-    label: 'Memory of a host',
-    example: '512 GB',
-  },
-  '--host-processors': {
-    title: 'How many logical processors does a host have?',
-    why: 'The files do not say, and the limit on virtual processors needs it.',
-    label: 'Logical processors of a host',
-    example: '64',
-  },
-};
+/** Without a list of hosts, the page asks for their memory and reports no error about it. */
+export function errorsOf(table: Table): string[] {
+  const listsHosts = tables.value.some(({ element }) => element === 'host');
+  return table.errors.filter((line) => listsHosts || !line.includes('--host-memory'));
+}
 
-function Column({ header, example }: { header: string; example: string }) {
+interface ListProps {
+  table: Table;
+  column?: number;
+  labels: Record<string, string>;
+  /** The meaning that the simulator has found, or its description if the list has no word for it. */
+  found: string;
+}
+
+function MeaningList({ table, column, labels, found }: ListProps) {
+  const assigned = assignedMeaning(table, column);
+  const first = assigned === '' ? !(found in labels) && found : 'Automatic';
   return (
-    <label class="field">
-      <span>
-        {header} <span class="hint example">{example}</span>
-      </span>
-      <select
-        value={meanings.value.get(header) ?? ''}
-        onChange={(event) => {
-          setMeaning(header, event.currentTarget.value);
-        }}
-      >
-        {Object.entries(MEANINGS).map(([value, text]) => (
-          <option key={value} value={value}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </label>
+    <select
+      value={assigned || (found in labels ? found : '')}
+      onChange={({ currentTarget: { value } }) => {
+        assign(table, column, value, labels[value] ?? '');
+      }}
+    >
+      {first !== false && <option value="">{first}</option>}
+      {Object.entries(labels).map(([value, text]) => (
+        <option key={value} value={value}>
+          {text}
+        </option>
+      ))}
+    </select>
   );
 }
 
-function Columns({ table: { name, element, rows, columns } }: { table: Table }) {
-  const understood = columns.filter(({ header, used }) => used && !meanings.value.has(header));
-  const others = columns.filter((column) => column.header !== '' && !understood.includes(column));
+function Lists({ table }: { table: Table }) {
+  const { element, ignored, columns } = table;
+  const kind = element !== null ? ELEMENTS[element].kind : ignored !== null ? 'nothing' : 'Not understood';
+  return (
+    <div class="columns">
+      <label class="field">
+        <b>The rows are</b>
+        <MeaningList table={table} labels={KINDS} found={kind} />
+      </label>
+      {columns.map(
+        ({ header, example, used, meaning }, at) =>
+          (header !== '' || example !== '') && (
+            <label key={at} class="field">
+              <span>
+                {header || `Column ${at + 1}`} <span class="hint example">{example}</span>
+              </span>
+              <MeaningList
+                table={table}
+                column={at}
+                labels={MEANINGS}
+                found={meaning ?? (used ? 'Another setting' : 'nothing')}
+              />
+            </label>
+          ),
+      )}
+    </div>
+  );
+}
+
+/** Buttons in place of the options that the errors advise. A whole file has its own button. */
+function Fixes({ table }: { table: Table }) {
+  const advice = table.errors.join('\n').replaceAll("'\\''", "'");
+  const fix = (text: string, column: number | undefined, label: string) => (
+    <button
+      key={column}
+      type="button"
+      onClick={() => {
+        assign(table, column, 'nothing', label);
+      }}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <div class="fixes">
+      {table.name !== table.file && fix(`Leave out the sheet ${sheetName(table)}`, undefined, KINDS.nothing)}
+      {table.columns.map(
+        ({ header }, at) =>
+          [header, `#${at + 1}`].some((name) => advice.includes(`${table.name}:${name}=nothing`)) &&
+          fix(`Leave out the column ${header}`, at, MEANINGS.nothing),
+      )}
+    </div>
+  );
+}
+
+function sheetName({ name, file }: Table): string {
+  return name.slice(file.length).replace(/^\[(.*)\]$/, '$1');
+}
+
+function summary(table: Table): string {
+  const { element, ignored, rows, columns } = table;
+  const sheet = table.name === table.file ? '' : `${sheetName(table)}: `;
+  if (assignedMeaning(table) === 'nothing') return `${sheet}Left out`;
+  if (element === null) return sheet + (ignored === null ? 'Not read' : `Left out: ${ignored}`);
+  const unused = columns.filter(({ header, used }) => header !== '' && !used).map(({ header }) => header);
+  const rest = unused.length > 3 ? `${unused.length} columns` : unused.join(', ');
+  return `${sheet}${rows} ${ELEMENTS[element].noun}${rows === 1 ? '' : 's'}${rest && `. Not used: ${rest}`}`;
+}
+
+/** Whether a change in its lists may settle the error. That can also be one that names no table. */
+function needsLists(table: Table): boolean {
+  const hasMachines = tables.value.some(({ element }) => element === 'VM');
+  const isBlamed = tables.value.some(({ errors }) => errors.length > 0);
+  return (
+    table.errors.some((line) => line.includes('--column')) || (isUnsettled.value && !hasMachines && !isBlamed)
+  );
+}
+
+function TableReading({ table }: { table: Table }) {
+  const errors = errorsOf(table);
+  const isUnreadable = table.columns.length === 0 && errors.length > 0;
   return (
     <div class="table">
-      <p>
-        <b>{element === null ? name : `${rows} ${element}${rows === 1 ? '' : 's'}`}</b>
-        {element !== null && ` from ${name}: ${understood.map(({ header }) => header).join(', ')}`}
-      </p>
-      {others.length > 0 && (
-        <details open={element === null || others.length <= 3}>
-          <summary>Columns that were not understood ({others.length})</summary>
-          {others.map(({ header, example }) => (
-            <Column key={header} header={header} example={example} />
-          ))}
+      {errors.map((line) => (
+        <p key={line} class="error">
+          {inPageWords(line)}
+        </p>
+      ))}
+      {errors.length > 0 && <Fixes table={table} />}
+      {!isUnreadable && (
+        <details open={needsLists(table)}>
+          <summary>{summary(table)}</summary>
+          <Lists table={table} />
         </details>
       )}
     </div>
   );
 }
 
-export function Reading() {
-  if (tables.value.length === 0) return null;
+function FileReading({ file }: { file: File }) {
+  const own = tables.value.filter((table) => table.file === file.name);
+  // An RVTools workbook has two dozen sheets about other things.
+  const others = own.filter(
+    (table) =>
+      table.name !== file.name &&
+      table.columns.length + table.errors.length === 0 &&
+      assignedMeaning(table) === '',
+  );
+  const list = (items: Table[]) => items.map((table) => <TableReading key={table.name} table={table} />);
   return (
-    <section class="reading">
-      <h2>What was read</h2>
-      {tables.value.map((table, at) => (
-        <Columns key={at} table={table} />
-      ))}
-    </section>
+    <li aria-label={file.name}>
+      <div class="heading">
+        <span>
+          <b>{file.name}</b>{' '}
+          <span class="hint">
+            {isUnsettled.value &&
+              `last changed ${new Date(file.lastModified).toLocaleDateString(undefined, { dateStyle: 'medium' })} `}
+            {replacements.has(file) && '(replaces the earlier file of this name)'}
+          </span>
+        </span>
+        <button
+          type="button"
+          class={own.some((table) => errorsOf(table).length > 0) ? '' : 'link'}
+          aria-label={`Remove ${file.name}`}
+          onClick={() => {
+            removeFile(file);
+          }}
+        >
+          Remove
+        </button>
+      </div>
+      {list(own.filter((table) => !others.includes(table)))}
+      {others.length > 0 && (
+        <details>
+          <summary>Other sheets ({others.length})</summary>
+          {list(others)}
+        </details>
+      )}
+    </li>
   );
 }
 
-export function Question({ option }: { option: string }) {
-  const { title, why, label, example } = QUESTIONS[option] ?? {};
+export function Reading() {
   return (
-    <form
-      class="notice question"
-      aria-label={title}
-      onSubmit={(event) => {
-        event.preventDefault();
-        fill(option, new FormData(event.currentTarget).get('value') as string);
-      }}
-    >
-      <h2>{title}</h2>
-      <p>{why}</p>
-      <label>
-        {label} <input name="value" placeholder={`e.g. ${example ?? ''}`} autocomplete="off" required />
-      </label>
-      <button type="submit" class="main">
-        Make the report
-      </button>
-    </form>
+    <section class="reading">
+      <div class="heading">
+        <h2>What was read</h2>
+        <ChooseFiles label="Add files" />
+      </div>
+      <ul class="files">
+        {files.value.map((file) => (
+          <FileReading key={file.name} file={file} />
+        ))}
+      </ul>
+    </section>
   );
 }
