@@ -119,8 +119,8 @@ static bool take_files(struct estate *estate) {
   bool ok = take_rows(&reading);
   if (ok)
     drop_unknown_priorities(estate);
-  ok = ok && estate_complete_hosts(estate) && estate_take_domains(&reading) &&
-       (!estate->options->sorted || estate_sort(estate)) && estate_fit(estate) &&
+  ok = ok && estate_sort_hosts(estate) && estate_complete_hosts(estate) &&
+       estate_take_domains(&reading) && estate_sort(estate) && estate_fit(estate) &&
        assume_pool(estate);
   if (ok) {
     estate_take_load(&reading);

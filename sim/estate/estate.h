@@ -33,7 +33,6 @@ struct estate_host {
   char model_name[PLANNER_VALUE_ROOM]; /* of the processor, or "" */
   struct processor_model model;
   size_t machine_count;
-  size_t position; /* among the hosts of the files, if they were sorted */
   enum estate_host_state state;
   size_t domain; /* the smallest fault domain that it is in, or NAME_INDEX_NONE */
 };
@@ -85,7 +84,7 @@ struct estate_options {
   struct given_names tables;   /* "NAME=MEANING" */
   bool place;                  /* ignore the hosts in the files, and place VMs by free memory */
   bool anyway;                 /* import VMs that do not fit as turned off */
-  bool sorted;   /* order hosts and VMs by their sizes and settings, not by their rows */
+  bool sorted;   /* ignore the order of the collector's file, as that of rows always is */
   bool vms_only; /* for sizing: replace the hosts with ones that are large enough for all VMs */
   bool same_processors; /* ignore the models, for questions in which VMs may restart to move */
   bool converts;        /* plan the move of another hypervisor's VMs; see estate_conversion.c */

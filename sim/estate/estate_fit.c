@@ -93,13 +93,11 @@ static void describe_overcommitment(const struct estate *estate, struct text *te
 
 /* Moves only the VMs that their hosts cannot hold, or all VMs if that fails.  Those that still do
  * not fit are left without a host. */
-static bool spread(struct estate *estate, uint64_t needed) {
+static void spread(struct estate *estate, uint64_t needed) {
   struct text clause = {0};
   struct string_list names = {0};
   size_t moved = 0, without = 0, first = 0;
   describe_overcommitment(estate, &clause);
-  /* Every question must move the same VMs: the smallest ones. */
-  bool ok = clause.used == 0 || estate->options->sorted || estate_sort(estate);
   take_places(estate, true, &moved, &first);
   for (size_t i = 0; moved > 0 && i < estate->machine_count; i++)
     if (estate->machines[i].host == NAME_INDEX_NONE)
@@ -124,7 +122,6 @@ static bool spread(struct estate *estate, uint64_t needed) {
                        without > 0 ? "do not fit on today's hosts"
                                    : "fit once VMs move to other hosts");
   text_free(&clause);
-  return ok;
 }
 
 static void explain_misfit(const struct estate *estate, const struct estate_machine *machine,
@@ -280,8 +277,7 @@ bool estate_fit(struct estate *estate) {
     needed += estate->machines[i].power == MACHINE_OFF ? 0 : estate->machines[i].memory;
   }
   if (spreads(estate)) {
-    if (!spread(estate, needed))
-      return false;
+    spread(estate, needed);
   } else {
     take_places(estate, true, &without, &first);
     take_places(estate, false, &without, &first);

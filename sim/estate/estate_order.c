@@ -36,6 +36,7 @@ static int compare_machines(const void *left, const void *right) {
 
 struct sorted_host {
   struct estate_host host;
+  size_t position;       /* before sorting */
   uint64_t used, digest; /* of its VMs, in any order */
   const char *domain;
 };
@@ -50,7 +51,8 @@ static int compare_hosts(const void *left, const void *right) {
                              b->host.model.generation}};
   int order = compare_keys(&one, &other);
   order = order != 0 ? order : strcmp(a->domain, b->domain);
-  return order != 0 ? order : strcmp(a->host.name, b->host.name);
+  order = order != 0 ? order : strcmp(a->host.name, b->host.name); /* empty at first */
+  return order != 0 ? order : strcmp(a->host.listed, b->host.listed);
 }
 
 static uint64_t digest_of(const struct estate_machine *machine) {
@@ -63,7 +65,7 @@ static uint64_t digest_of(const struct estate_machine *machine) {
   return digest;
 }
 
-bool estate_sort(struct estate *estate) {
+bool estate_sort_hosts(struct estate *estate) {
   struct sorted_host *hosts = calloc(estate->host_count + 1, sizeof *hosts);
   size_t new_index[NODES_MAX] = {0};
   if (hosts == NULL)
@@ -71,7 +73,7 @@ bool estate_sort(struct estate *estate) {
   for (size_t i = 0; i < estate->host_count; i++) {
     size_t domain = estate->hosts[i].domain;
     hosts[i].host = estate->hosts[i];
-    hosts[i].host.position = i;
+    hosts[i].position = i;
     hosts[i].domain = domain == NAME_INDEX_NONE ? "" : estate->domains[domain].name;
   }
   for (size_t i = 0; i < estate->machine_count; i++) {
@@ -84,12 +86,42 @@ bool estate_sort(struct estate *estate) {
   qsort(hosts, estate->host_count, sizeof *hosts, compare_hosts);
   for (size_t i = 0; i < estate->host_count; i++) {
     estate->hosts[i] = hosts[i].host;
-    new_index[hosts[i].host.position] = i;
+    new_index[hosts[i].position] = i;
   }
   free(hosts);
   for (size_t i = 0; i < estate->machine_count; i++)
     if (estate->machines[i].host != NAME_INDEX_NONE)
       estate->machines[i].host = new_index[estate->machines[i].host];
+  return true;
+}
+
+static int compare_names(const void *left, const void *right) {
+  return strcmp(*(char *const *)left, *(char *const *)right);
+}
+
+/* Returns false if memory runs out. */
+static bool sort_names(struct string_list *names) {
+  struct string_list sorted = {0};
+  char **vector = string_list_vector(names);
+  size_t count = 0;
+  if (vector == NULL)
+    return false;
+  while (vector[count] != NULL)
+    count++;
+  qsort((void *)vector, count, sizeof *vector, compare_names);
+  for (size_t i = 0; i < count; i++)
+    string_list_add(&sorted, vector[i]);
+  free((void *)vector);
+  string_list_free(names);
+  *names = sorted;
+  return !sorted.items.failed;
+}
+
+bool estate_sort(struct estate *estate) {
+  if (!estate_sort_hosts(estate))
+    return false;
+  if (!sort_names(&estate->left_out) || !sort_names(&estate->left_out_running))
+    return estate_fail(estate, "out of memory");
   qsort(estate->machines, estate->machine_count, sizeof *estate->machines, compare_machines);
   return true;
 }

@@ -177,7 +177,11 @@ void estate_convert(struct estate_reading *reading);
 /* Adds the hosts for sizing, and gives all hosts node names, reserves and processors. */
 bool estate_complete_hosts(struct estate *estate);
 
-/* See estate_options.sorted.  Afterwards estate->machine_names is no longer valid. */
+/* Orders the hosts by their sizes, settings and VMs, so that no later step sees the order of the
+ * rows. */
+bool estate_sort_hosts(struct estate *estate);
+
+/* Orders the hosts and the VMs.  Afterwards estate->machine_names is no longer valid. */
 bool estate_sort(struct estate *estate);
 
 /* Puts the hosts into the sites, racks and chassis that their rows name. */

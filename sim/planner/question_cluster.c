@@ -151,8 +151,7 @@ static bool import(struct question_cluster *cluster, const struct short_question
   struct estate_options options = question->estate;
   if (estate == NULL)
     return fail(cluster, "out of memory");
-  options.sorted =
-      question->question.lose != NULL || question->size || question->headroom > 0 || question->all;
+  options.sorted = true;
   options.unchecked = question->all;
   options.converts = true;
   if (question->host_memory_is_new)
@@ -177,9 +176,6 @@ static bool import(struct question_cluster *cluster, const struct short_question
     write_settings(question, estate, &cluster->settings);
     warn_of_unused(question, estate, &cluster->notes);
   }
-  for (size_t i = 0; i < NODES_MAX; i++)
-    cluster->question.host_rows[i] =
-        (uint8_t)(i < estate->host_count ? estate->hosts[i].position : i);
   cluster->knows_processors = estate->processors_known;
   cluster->is_inventory = true;
   cluster->spaces_direct = cluster->pool_assumed = estate->pool_assumed;

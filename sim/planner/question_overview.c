@@ -134,7 +134,6 @@ static bool simulate(const struct turn *turn, const struct short_question *asked
   question.usual_install = question.install == NULL;
   question.install = question.usual_install ? USUAL_INSTALL : question.install;
   question.added = cluster->question.added;
-  memcpy(question.host_rows, cluster->question.host_rows, sizeof question.host_rows);
   cluster->question = question;
   bool ok = question_cluster_study(cluster, &study);
   const struct study_trials trials = {

@@ -196,6 +196,70 @@ static bool check(const struct inventory *file, const char *path, struct text *e
   return true;
 }
 
+/* --- sorting --- */
+
+enum { SORT_KEYS = 3 };
+
+static const struct sorted_list {
+  const char *name, *keys[SORT_KEYS];
+} sorted_lists[] = {{"nodes", {"name"}},
+                    {"roles", {"name"}},
+                    {"resources", {"role"}},
+                    {"vms", {"name", "host", "id"}}};
+
+struct sorted_item {
+  json_t *item;
+  bool lacks_vote;
+  const char *keys[SORT_KEYS];
+  size_t position; /* decides among equals */
+};
+
+static int compare_sorted_items(const void *left, const void *right) {
+  const struct sorted_item *a = left, *b = right;
+  if (a->lacks_vote != b->lacks_vote)
+    return a->lacks_vote ? 1 : -1;
+  for (size_t i = 0; i < SORT_KEYS && a->keys[i] != NULL; i++) {
+    int order = strcmp(a->keys[i], b->keys[i]);
+    if (order != 0)
+      return order;
+  }
+  return (a->position > b->position) - (a->position < b->position);
+}
+
+/* Returns false if memory runs out. */
+static bool sort_list(struct inventory *file, const struct sorted_list *list) {
+  json_t *array = get(file, list->name);
+  size_t count = json_array_size(array);
+  struct sorted_item *items = calloc(count + 1, sizeof *items);
+  if (items == NULL)
+    return false;
+  for (size_t i = 0; i < count; i++) {
+    const struct inventory *item = inventory_item(file, list->name, i);
+    items[i] = (struct sorted_item){.item = json_incref(json_of(item)),
+                                    .lacks_vote = inventory_has(item, "currentVote") &&
+                                                  inventory_number(item, "currentVote") == 0,
+                                    .position = i};
+    for (size_t key = 0; key < SORT_KEYS && list->keys[key] != NULL; key++)
+      items[i].keys[key] = inventory_text(item, list->keys[key]);
+  }
+  qsort(items, count, sizeof *items, compare_sorted_items);
+  for (size_t i = 0; i < count; i++)
+    (void)json_array_set_new(array, i, items[i].item);
+  free(items);
+  return true;
+}
+
+bool inventory_sort(struct inventory *file, const char *path, struct text *error) {
+  for (size_t i = 0; i < sizeof sorted_lists / sizeof sorted_lists[0]; i++)
+    if (!sort_list(file, &sorted_lists[i])) {
+      text_format(error, "%s: out of memory", path);
+      return false;
+    }
+  return true;
+}
+
+/* --- opening --- */
+
 struct inventory *inventory_parse(const char *path, const char *bytes, size_t size,
                                   struct text *error) {
   json_error_t wrong;
@@ -272,6 +336,13 @@ struct inventory *inventory_parse(const char *path, const char *bytes, size_t si
 
 void inventory_close(struct inventory *file) {
   (void)file;
+}
+
+bool inventory_sort(struct inventory *file, const char *path, struct text *error) {
+  (void)file;
+  (void)path;
+  (void)error;
+  return true;
 }
 
 #define EMPTY(type, function, value)                                                               \

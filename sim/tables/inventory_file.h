@@ -19,6 +19,11 @@ struct inventory *inventory_parse(const char *path, const char *bytes, size_t si
                                   struct text *error);
 void inventory_close(struct inventory *file);
 
+/* Sorts the nodes, roles and VMs by name, and the resources by their role.  A node without a
+ * current vote comes last, because dynamic quorum takes the vote of the highest ID.  Returns false
+ * and sets `error` if memory runs out. */
+bool inventory_sort(struct inventory *file, const char *path, struct text *error);
+
 /* The length of a list, and an object or a text in it; NULL after the last. */
 size_t inventory_count(const struct inventory *object, const char *list);
 const struct inventory *inventory_item(const struct inventory *object, const char *list,

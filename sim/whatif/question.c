@@ -55,8 +55,8 @@ static bool write_losses(struct variant *variant, struct text *study) {
   struct string_list labels = {0};
   struct text name = {0};
   const char *label = NULL;
-  bool ok = loss_sets_parse(&sets, variant->cluster, variant->question->lose,
-                            variant->question->host_rows, &labels, variant->error, variant->room);
+  bool ok = loss_sets_parse(&sets, variant->cluster, variant->question->lose, &labels,
+                            variant->error, variant->room);
   study->failed = study->failed || labels.items.failed;
   for (size_t i = 0; ok && !study->failed && i < sets.count; i++) {
     label = string_list_next(&labels, label);
@@ -107,16 +107,6 @@ static void prepare_patching(const struct question *question, const struct clust
     patch_updating_prepare(question->install, reboot_of(question), study);
 }
 
-/* The nodes take their turns in the order of the files. */
-static void write_turns(const struct question *question, const struct cluster *cluster,
-                        uint64_t nodes, struct text *study) {
-  for (uint32_t row = 0; row < NODES_MAX; row++)
-    for (uint64_t rest = nodes; rest != 0; rest &= rest - 1)
-      if (question->host_rows[node_set_first(rest)] == row)
-        patch_night_write(cluster, node_set_of(node_set_first(rest)), question->install,
-                          reboot_of(question), question->resync, study);
-}
-
 /* Writes an arm for each combination of network speed and simultaneous live migrations. */
 static bool write_patching(const struct variant *variant, struct text *study) {
   const struct question *question = variant->question;
@@ -154,13 +144,11 @@ static bool write_patching(const struct variant *variant, struct text *study) {
     }
   }
   text_add(study, "trial\n");
-  if (question->cau) {
+  if (question->cau)
     patch_updating_write(cluster, reboot_of(question), study);
-  } else {
-    uint64_t last = patch_night_last_nodes(cluster);
-    write_turns(question, cluster, capacity_running_nodes(cluster) & ~last, study);
-    write_turns(question, cluster, last, study);
-  }
+  else
+    patch_night_write(cluster, capacity_running_nodes(cluster), question->install,
+                      reboot_of(question), question->resync, study);
   return true;
 }
 

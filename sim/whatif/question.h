@@ -25,7 +25,6 @@ struct question {
   const char *mtbf, *repair;
   uint64_t processor_ratio, max_load; /* Q32.32; 0: not given */
   bool usual_install;                 /* `install` was not given, but is a default */
-  uint8_t host_rows[NODES_MAX];       /* the row of each node in the user's files, or all 0 */
 };
 
 /* Appends the arms and trials for the cluster in `world`.  Returns false and sets `error` if an

@@ -67,10 +67,10 @@ cp out answer
 expect 0 '^A failing order after losing H1: WEB1 to H2 and WEB2 to H3; then SQL stays down' cat answer
 expect 0 '^Remedy, as far as the input can be checked: 1 live migration' cat answer
 expect 0 '^  storage: shared by all hosts, and never fails' cat answer
-# The hosts are sorted by their load, but rows and keys follow the files.
+# The hosts are sorted by their load, but rows and keys follow the names.
 printf 'Host,MemoryGB\nH3,100\nH1,100\nH2,200\n' >unsorted.csv
 ask large-first.csv unsorted.csv --lose any:2 --out pairs >answer
-expect 0 '^H3\+H1 lost;H3\+H2 lost;H1\+H2 lost$' sqlite3 pairs/results.db "SELECT group_concat(name, ';') FROM (SELECT name FROM arm ORDER BY id)"
+expect 0 '^H1\+H2 lost;H1\+H3 lost;H2\+H3 lost$' sqlite3 pairs/results.db "SELECT group_concat(name, ';') FROM (SELECT name FROM arm ORDER BY id)"
 
 # The limits of --size and --headroom, and the one that decides.
 printf 'VM,MemoryGB\nA,16\nB,32\nC,32\nD,32\nE,64\nF,96\n' >spare.csv

@@ -83,6 +83,9 @@ expect 0 '^Patching .* takes about 4 h, .*plus a storage repair that is assumed 
 expect 0 '^Patching .* takes 4\.. h \(.*\), plus a storage repair' ask s2d-160.csv s2d-hosts.csv --storage s2d --patch --install 45min
 expect 1 '' all "$sample/sample-vms.csv" "$sample/sample-hosts.csv"
 mark mobility 'Not checked'
+mark patch Problem # the small VMs of HV05 can take the memory that SQL01 needs
+expect 0 '' all "$sample/sample-vms.csv" "$sample/sample-hosts.csv" --hosts +1
+mark mobility 'Not checked'
 mark patch Caution
 # Simultaneous migrations do not all go to a node that has the memory for only one.
 for cluster in quarter-full two-sites; do

@@ -64,11 +64,11 @@ expect 0 '^warning: --column Owner=host has no effect' "$wsfcsim" whatif one-off
 expect 2 '--column: expected a header and one of' "$wsfcsim" whatif german.csv --size --column Gerät=colour
 
 # --- processor models and disk space ---
-expect 1 '^DC2 and FILES +old1 .*processor features' ask rv-vinfo.csv rv-vhost.csv --mobility
+expect 1 '^FILES and DC2 +old1 .*processor features' ask rv-vinfo.csv rv-vhost.csv --mobility
 expect 0 '^2 hosts are needed' ask rv-vinfo.csv rv-vhost.csv --size
 while IFS='|' read -r older newer; do
   sed "s/Intel[^,]*2.60GHz/$older/; s/Intel[^,]*2.10GHz/$newer/" rv-vhost.csv >models.csv
-  expect 1 '^DC2 and FILES +old1 .*processor features' ask rv-vinfo.csv models.csv --mobility
+  expect 1 '^FILES and DC2 +old1 .*processor features' ask rv-vinfo.csv models.csv --mobility
 done <<'END'
 Intel(R) Xeon(R) CPU X5670 @ 2.93GHz|Intel(R) Xeon(R) CPU E5-2620 0 @ 2.00GHz
 Intel(R) Xeon(R) CPU E7-8890 v3|Intel(R) Xeon(R) CPU E5-2609 v4
@@ -108,7 +108,8 @@ expect 1 "^# The cluster with today's 2 hosts of 128 GiB each" all dynamic-six.c
 expect 1 '^The 6 hosts are enough after 1 live migration\. Otherwise 7 ' all "$root"/clients/web/sample/*.csv --out sample
 expect 0 'live-migrate 1 VM' json sample 'actions[0].text'
 expect 0 '^Move-ClusterVirtualMachineRole' json sample 'actions[0].commands[0]'
-expect 0 '^Or add 1 host' json sample 'actions[#-1].text'
+expect 0 '^Or add 1 host' json sample 'actions[2].text'
+expect 0 '^To patch without downtime, make 1 live migration' json sample 'actions[3].text'
 expect 0 '^Nothing, but read the cautions\.$' all row-per-disk.csv hosts-3.csv --column DiskPath=name --headroom 1GiB
 
 # --- several clusters ---

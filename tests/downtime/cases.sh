@@ -109,7 +109,7 @@ write 'fault network LM bandwidth=1Gbit' 'guest web dirty-rate=300MiB/s'
 expect 1 '^Patching causes downtime: web is down .* blackout' wsfcsim whatif t.scn --patch --cau --check
 expect 0 'horten the blackouts: use a faster network' wsfcsim whatif t.scn --all --trials 2 --no-guesses
 lacks "^Nothing|'trial'"
-expect 0 '^Patching causes no downtime.* Caution: at the assumed .* blackout .* 56\.9 s; ' wsfcsim whatif \
+expect 0 '^Patching causes no downtime.* Caution: at the assumed .* blackout .* 62\.9 s; ' wsfcsim whatif \
   "$root/tests/vectors/estate/vms.csv" "$root/tests/vectors/estate/hosts.csv" --patch --network 1Gbit --parallel 16 --check --no-guesses
 printf '%s\n' 'network LAN bandwidth=10Gbit' "$(seq -f 'host H%g memory=64GB' 4)" 'New-Cluster -Name LAB -Node H1,H2,H3,H4' \
   "$(seq 4 | sed 's/.*/vm V& on H& memory=24GB/')" 'Get-VM | Add-ClusterVirtualMachineRole' >t.scn

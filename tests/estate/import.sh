@@ -27,9 +27,9 @@ same() {
 cat >expected.txt <<'END'
 host HV01 memory=256GiB reserve=4GiB processors=32
 host HV02 memory=256GiB reserve=4GiB processors=32
+vm "SQL Server 1" on HV01 memory=64GiB processors=16
 vm web1 on HV01 memory=8GiB processors=4
 vm web2 on HV02 memory=8GiB processors=4
-vm "SQL Server 1" on HV01 memory=64GiB processors=16
 vm "O'Neill's test" on HV02 memory=4GiB processors=2 off
 END
 same hyper-v get-vm.json get-vmhost.json

@@ -58,7 +58,7 @@ refuses '^and 3 more errors$' many.csv hosts.csv
 
 # --- totals ---
 imports "$two; A on H1 40GiB; B on H2 40GiB" too-full.csv hosts-with-total.csv
-imports "$two; A on H1 4GiB; B on H2 8GiB" machines-with-total.csv hosts.csv
+imports "$two; B on H1 8GiB; A on H2 4GiB" machines-with-total.csv hosts.csv
 for label in Yhteensä 'Összesen:' '' 'All hosts'; do
   table sum.csv Host,MemoryGB H1,64 H2,64 "$label,128"
   imports "$two" sum.csv

@@ -33,7 +33,7 @@ imports "$two" thousands.csv
 
 # --- a last row that looks like a sum ---
 table sum.csv VM,MemoryGB,CPUs WEB,8,2 APP,8,2 SQL,16,8
-imports "$two; WEB on H1 8GiB processors=2; APP on H2 8GiB processors=2; SQL on H1 16GiB processors=8" sum.csv hosts.csv
+imports "$two; SQL on H1 16GiB processors=8; APP on H2 8GiB processors=2; WEB on H2 8GiB processors=2" sum.csv hosts.csv
 table sum.csv VM,MemoryGB,CPUs WEB,8,2 APP,8,2 SQL,16,4
 expect 0 "^N\\+1.*the row 'SQL' was skipped" "$wsfcsim" whatif sum.csv hosts.csv --lose each
 

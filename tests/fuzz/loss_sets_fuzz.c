@@ -31,8 +31,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
   if (text == NULL)
     return 0;
   memcpy(text, data, size);
-  bool ok = loss_sets_parse(&sets, lab(), text, (const uint8_t[NODES_MAX]){0}, &labels, error,
-                            sizeof error);
+  bool ok = loss_sets_parse(&sets, lab(), text, &labels, error, sizeof error);
   if (ok ? wording_list_length(&labels) != sets.count : error[0] == '\0')
     abort();
   for (size_t i = 0; ok && i < sets.count; i++) {

@@ -37,9 +37,9 @@ Test(question, studies) {
     size_t arms;
     const char *first;
     uint64_t outages, drains;
-  } rows[] = {{{.lose = "each"}, 2, "HV01 lost", 1, 0},
+  } rows[] = {{{.lose = "each"}, 2, "HV 2 lost", 0, 0},
               {{.lose = "HV 2"}, 1, "HV 2 lost", 0, 0},
-              {{.lose = "any:2"}, 1, "HV01+HV 2 lost", 1, 0},
+              {{.lose = "any:2"}, 1, "HV 2+HV01 lost", 1, 0},
               {{.lose = "HV01", .hosts = "+0,+1"}, 2, "2 hosts, HV01 lost", 1, 0},
               {{.patch = true, .reboot = "10min"}, 1, "as it is", 2, 1},
               {{.patch = true, .reboot = "1h", .network = "1Gbit,10Gbit"}, 2, "1Gbit", 2, 1},

@@ -15,7 +15,7 @@ static void index_names(struct inventory_copy *copy, const char *list, struct na
   FOR_EACH (item, copy, list) {
     const char *name = inventory_text(item, "name");
     if (name_index_find(index, name) != NAME_INDEX_NONE)
-      copy_fail(copy, "%s[%zu].name: '%s' is in the list twice", list, item_index, name);
+      copy_fail(copy, "%s: the name '%s' is in the list twice", list, name);
     else if (!name_index_add(index, name, item_index))
       copy_fail(copy, "out of memory");
   }
@@ -152,7 +152,9 @@ bool inventory_import(struct estate *estate, const char *const *paths, size_t co
     return false;
   }
   struct inventory *file = inventory_open(paths[0], &estate->error);
-  bool ok = file != NULL && inventory_import_file(estate, file, paths[0]);
+  bool ok = file != NULL &&
+            (!estate->options->sorted || inventory_sort(file, paths[0], &estate->error)) &&
+            inventory_import_file(estate, file, paths[0]);
   inventory_close(file);
   return ok;
 }

@@ -22,6 +22,7 @@ struct failover {
   const struct cluster *cluster; /* before the loss */
   struct lost_role *all;         /* of every host, the smallest first */
   size_t all_count;
+  bool is_drain;    /* the roles are moved, and keep their memory */
   bool may_preempt; /* the running VMs have different priorities */
   /* The selected loss. */
   uint64_t lost;
@@ -32,6 +33,9 @@ struct failover {
 
 /* Returns false if memory runs out.  Close the failover in both cases. */
 bool failover_open(struct failover *failover, const struct cluster *cluster);
+
+/* The same for the drain of a node, which is selected at once. */
+bool failover_open_drain(struct failover *failover, const struct cluster *cluster, uint32_t node);
 void failover_close(struct failover *failover);
 
 void failover_select(struct failover *failover, uint64_t hosts);

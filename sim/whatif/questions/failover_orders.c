@@ -4,6 +4,7 @@
 #include "model/placement/host_usage.h"
 #include "model/placement/placement.h"
 #include "model/state/node_set.h"
+#include "sim/whatif/questions/capacity.h"
 #include "sim/whatif/questions/survival_proof.h"
 #include <stdlib.h>
 #include <string.h>
@@ -29,6 +30,7 @@ struct search {
   const struct world *ready;
   struct loss *loss;
   uint64_t free[NODES_MAX];
+  uint64_t drain_targets;  /* the nodes that take VMs; 0 unless it is a drain */
   long steps, simulations; /* that are left */
   size_t simulated;        /* the length of the last order that was simulated */
 };
@@ -102,10 +104,25 @@ static void take_back(struct search *search, size_t index) {
   orders->order.count--;
 }
 
+/* The rule for a failover also serves for a drain, once it cannot see the nodes to which the VM
+ * could only restart. */
+static uint64_t best_nodes(const struct search *search, const struct lost_role *role) {
+  const struct failover *failover = search->failover;
+  struct cluster *scratch = search->orders->scratch;
+  uint64_t hidden = role->needs > 0 && !role->tied ? search->drain_targets & ~role->allowed : 0;
+  for (uint64_t rest = hidden; rest != 0; rest &= rest - 1)
+    cluster_node(scratch, node_set_first(rest))->state = NODE_DOWN;
+  uint64_t nodes = placement_failover_nodes(scratch, role->group);
+  for (uint64_t rest = hidden; rest != 0; rest &= rest - 1)
+    cluster_node(scratch, node_set_first(rest))->state =
+        cluster_node(failover->cluster, node_set_first(rest))->state;
+  return nodes;
+}
+
 /* The nodes that the model may choose for a role, or 0 if the VM would not start there. */
 static uint64_t destinations(const struct search *search, const struct lost_role *role) {
   const struct cluster *scratch = search->orders->scratch;
-  uint64_t nodes = placement_failover_nodes(scratch, role->group);
+  uint64_t nodes = best_nodes(search, role);
   if (role->needs == 0 || nodes == 0)
     return nodes;
   nodes &=
@@ -115,8 +132,9 @@ static uint64_t destinations(const struct search *search, const struct lost_role
 
 /* --- the end of an order --- */
 
-/* Free memory only shrinks, unless a VM may stop others. */
-static bool has_vm_without_memory(const struct search *search) {
+/* Returns the largest VM that no host has the memory for, or CLUSTER_NONE.  Free memory only
+ * shrinks, unless a VM may stop others. */
+static uint32_t vm_without_memory(const struct search *search) {
   const struct failover *failover = search->failover;
   for (size_t i = failover->count; i-- > 0 && !failover->may_preempt;) {
     const struct lost_role *role = &failover->roles[i];
@@ -126,13 +144,26 @@ static bool has_vm_without_memory(const struct search *search) {
     while (rest != 0 && search->free[node_set_first(rest)] < role->needs)
       rest &= rest - 1;
     if (rest == 0)
-      return true;
+      return role->vm;
   }
-  return false;
+  return CLUSTER_NONE;
+}
+
+static bool has_vm_without_memory(const struct search *search) {
+  return vm_without_memory(search) != CLUSTER_NONE;
+}
+
+/* A drain stops no VM to make room, so the free memory decides without a simulation. */
+static bool conclude_drain(struct search *search, bool stuck) {
+  search->simulated = search->orders->order.count;
+  search->loss->largest = vm_without_memory(search);
+  return search->surviving ? !stuck : search->loss->largest != CLUSTER_NONE;
 }
 
 /* The simulation has the last word: it also knows preemption, retries and load balancing. */
 static bool conclude(struct search *search, bool stuck) {
+  if (search->failover->is_drain)
+    return conclude_drain(search, stuck);
   bool promising = stuck ? !search->surviving || search->failover->may_preempt : search->surviving;
   if (!promising || search->simulations-- <= 0)
     return false;
@@ -274,7 +305,7 @@ static bool try_full_node(struct search *search, const struct progress *at, size
   struct cluster *scratch = search->orders->scratch;
   struct progress next;
   if (previous == NULL || previous->host != role->host || previous->tier != role->tier ||
-      !role->retries)
+      !role->retries || search->failover->is_drain)
     return false;
   uint32_t node = cluster_group(scratch, previous->group)->owner;
   if (node == previous->host || search->free[node] >= role->needs ||
@@ -372,6 +403,10 @@ bool failover_orders_find(struct failover_orders *orders, const struct failover 
   bool found = false;
   memcpy(search.free, failover->free, sizeof search.free);
   orders->order.count = 0;
+  if (failover->is_drain)
+    search.drain_targets = capacity_open_nodes(failover->cluster) & ~failover->lost;
+  if (failover->is_drain && has_vm_without_memory(&search)) /* no order makes a difference */
+    return conclude_drain(&search, true);
   if (surviving &&
       (has_vm_without_memory(&search) || (!failover->may_preempt && !has_enough_memory(failover))))
     return false;

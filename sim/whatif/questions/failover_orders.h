@@ -24,7 +24,10 @@ bool failover_orders_open(struct failover_orders *orders, const struct failover 
 void failover_orders_close(struct failover_orders *orders);
 
 /* Returns true if a simulation has confirmed such an order.  It is then in orders->order, its
- * result in `loss`, and the final state in the sandbox.  Otherwise these are undefined. */
+ * result in `loss`, and the final state in the sandbox.  Otherwise these are undefined.
+ *
+ * A drain is not simulated, so `ready` may be NULL, and the sandbox only counts the work.  Of
+ * `loss`, only `largest` is set: the VM that a failing order leaves without memory. */
 bool failover_orders_find(struct failover_orders *orders, const struct failover *failover,
                           bool surviving, struct sandbox *sandbox, const struct world *ready,
                           struct loss *loss);

@@ -3,6 +3,7 @@
 #include "model/state/node_set.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/whatif/questions/capacity.h"
+#include "sim/whatif/wording.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -50,8 +51,9 @@ static uint64_t take_combination(const uint32_t nodes[NODES_MAX], uint32_t chose
   return hosts;
 }
 
+/* `places` orders the nodes; equal places leave the order of their IDs. */
 static void select_any(struct loss_sets *sets, const struct cluster *cluster, uint32_t any,
-                       const uint8_t rows[NODES_MAX]) {
+                       const uint8_t places[NODES_MAX]) {
   uint32_t nodes[NODES_MAX] = {0}, chosen[NODES_MAX];
   uint64_t most = COMBINATIONS_TIMES_VMS / (cluster->count[OBJECT_VM] + 1), key[NODES_MAX];
   most = most < LOSS_SETS_MAX ? most : LOSS_SETS_MAX;
@@ -60,8 +62,8 @@ static void select_any(struct loss_sets *sets, const struct cluster *cluster, ui
   sets->count = (size_t)(sets->combinations < most ? sets->combinations : most);
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     key[i] = sets->count == sets->combinations
-                 ? rows[i]
-                 : (UINT64_MAX - cluster_host(cluster, i)->memory_used) << 8 | rows[i];
+                 ? places[i]
+                 : (UINT64_MAX - cluster_host(cluster, i)->memory_used) << 8 | places[i];
   (void)list_nodes(capacity_nodes(cluster), key, nodes);
   first_combination(chosen);
   for (size_t set = 0; set < sets->count; set++)
@@ -70,6 +72,13 @@ static void select_any(struct loss_sets *sets, const struct cluster *cluster, ui
 
 void loss_sets_any(struct loss_sets *sets, const struct cluster *cluster, uint32_t any) {
   select_any(sets, cluster, any, (const uint8_t[NODES_MAX]){0});
+}
+
+static void select_by_name(struct loss_sets *sets, const struct cluster *cluster, uint32_t any) {
+  uint8_t places[NODES_MAX] = {0}, place = 0;
+  for (uint64_t rest = capacity_nodes(cluster); rest != 0;)
+    places[wording_take_first_host(cluster, &rest)] = place++;
+  select_any(sets, cluster, any, places);
 }
 
 bool loss_sets_are_complete(const struct loss_sets *sets) {
@@ -106,14 +115,10 @@ uint64_t loss_sets_next_other(struct other_losses *others) {
   return 0;
 }
 
-void loss_sets_label(const struct cluster *cluster, uint64_t hosts, const uint8_t rows[NODES_MAX],
-                     struct text *text) {
-  uint64_t key[NODES_MAX];
-  uint32_t nodes[NODES_MAX];
-  for (uint32_t i = 0; i < NODES_MAX; i++)
-    key[i] = rows[i];
-  for (uint32_t i = 0, count = list_nodes(hosts, key, nodes); i < count; i++)
-    text_format(text, "%s%s", i == 0 ? "" : "+", cluster_name(cluster, OBJECT_NODE, nodes[i]));
+void loss_sets_label(const struct cluster *cluster, uint64_t hosts, struct text *text) {
+  for (const char *between = ""; hosts != 0; between = "+")
+    text_format(text, "%s%s", between,
+                cluster_name(cluster, OBJECT_NODE, wording_take_first_host(cluster, &hosts)));
 }
 
 /* --- named hosts and fault domains --- */
@@ -235,8 +240,7 @@ static bool parse_list(struct loss_sets *sets, struct parser *parser, const char
 }
 
 bool loss_sets_parse(struct loss_sets *sets, const struct cluster *cluster, const char *text,
-                     const uint8_t rows[NODES_MAX], struct string_list *labels, char *error,
-                     size_t size) {
+                     struct string_list *labels, char *error, size_t size) {
   struct parser parser = {.cluster = cluster, .error = error, .size = size};
   uint32_t nodes = node_set_count(capacity_nodes(cluster));
   uint64_t any = strcmp(text, "each") == 0;
@@ -254,12 +258,12 @@ bool loss_sets_parse(struct loss_sets *sets, const struct cluster *cluster, cons
     return false;
   }
   if (any > 0)
-    select_any(sets, cluster, (uint32_t)any, rows);
+    select_by_name(sets, cluster, (uint32_t)any);
   else
     ok = parse_list(sets, &parser, text, labels);
   for (size_t i = 0; any > 0 && i < sets->count; i++) {
     text_clear(&parser.label);
-    loss_sets_label(cluster, sets->hosts[i], rows, &parser.label);
+    loss_sets_label(cluster, sets->hosts[i], &parser.label);
     string_list_add(labels, text_get(&parser.label));
   }
   text_free(&parser.label);

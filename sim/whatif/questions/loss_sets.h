@@ -39,17 +39,14 @@ void loss_sets_begin_others(struct other_losses *others, const struct loss_sets 
 uint64_t loss_sets_next_other(struct other_losses *others);
 
 /* Parses the value of --lose, and adds a name for each set to `labels`.  Returns false and sets
- * `error` if it is invalid.  Combinations and their names follow the order of `rows`, which has the
- * row of each node in the user's files; equal rows leave the order of the nodes. */
+ * `error` if it is invalid.  Combinations and their names follow the names of the nodes. */
 bool loss_sets_parse(struct loss_sets *sets, const struct cluster *cluster, const char *text,
-                     const uint8_t rows[NODES_MAX], struct string_list *labels, char *error,
-                     size_t size);
+                     struct string_list *labels, char *error, size_t size);
 
 /* The number of ways to choose `chosen` of at most 64 hosts. */
 uint64_t loss_sets_combinations(uint32_t hosts, uint32_t chosen);
 
 /* Appends "HV01+HV02". */
-void loss_sets_label(const struct cluster *cluster, uint64_t hosts, const uint8_t rows[NODES_MAX],
-                     struct text *text);
+void loss_sets_label(const struct cluster *cluster, uint64_t hosts, struct text *text);
 
 #endif

@@ -168,9 +168,7 @@ static void judge_others(struct variant *variant) {
     count_result(variant, &loss);
     if (loss.obstacle == OBSTACLE_NONE)
       continue;
-    for (uint64_t rest = hosts; rest != 0;)
-      text_format(&label, "%s%s", label.used > 0 ? "+" : "",
-                  cluster_name(cluster, OBJECT_NODE, wording_take_first_host(cluster, &rest)));
+    loss_sets_label(cluster, hosts, &label);
     take_label(text_get(&label), false, add_row(variant, loss));
     text_free(&label);
   }

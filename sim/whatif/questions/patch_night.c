@@ -15,12 +15,21 @@
 #include <stdio.h>
 #include <string.h>
 
+uint32_t patch_night_take_next(const struct cluster *cluster, uint64_t *nodes) {
+  uint64_t open = *nodes & capacity_open_nodes(cluster);
+  uint64_t candidates = open != 0 ? open : *nodes;
+  uint32_t node = wording_take_first_host(cluster, &candidates);
+  *nodes &= ~node_set_of(node);
+  return node;
+}
+
 void patch_night_write(const struct cluster *cluster, uint64_t nodes, const char *install,
                        const char *reboot, const char *resync, struct text *commands) {
   bool has_pool = spaces_direct_is_used(cluster);
   bool by_hand = has_pool && cluster->level < LEVEL_WS2022; /* later, the drain does it */
-  for (; nodes != 0; nodes &= nodes - 1) {
-    const char *node = cluster_name(cluster, OBJECT_NODE, node_set_first(nodes));
+  while (nodes != 0) {
+    uint32_t index = patch_night_take_next(cluster, &nodes);
+    const char *node = cluster_name(cluster, OBJECT_NODE, index);
     const char *name = AS_NAME(node);
     text_format(commands, "Suspend-ClusterNode -Name %s -Drain -Wait\n", name);
     if (install != NULL)
@@ -30,7 +39,7 @@ void patch_night_write(const struct cluster *cluster, uint64_t nodes, const char
     text_format(commands, "reboot %s for=%s\n", name, reboot);
     if (by_hand)
       text_format(commands, POOL_LEAVE_MAINTENANCE "\n", AS_STRING(node));
-    if (!capacity_takes_vms(cluster, node_set_first(nodes))) { /* a pause survives the restart */
+    if (!capacity_takes_vms(cluster, index)) { /* a pause survives the restart */
       text_add(commands, "await quiet within 12h\n");
       continue;
     }
@@ -42,10 +51,56 @@ void patch_night_write(const struct cluster *cluster, uint64_t nodes, const char
   }
 }
 
-uint64_t patch_night_last_nodes(const struct cluster *cluster) {
-  return spaces_direct_is_used(cluster)
-             ? capacity_running_nodes(cluster) & ~capacity_open_nodes(cluster)
-             : 0;
+/* A turn begins with its drain, which a user's own study may spell in another way. */
+static bool begins_turn(const char *commands) {
+  char line[WORDS_TEXT_MAX];
+  struct words words;
+  (void)snprintf(line, sizeof line, "%.*s", (int)strcspn(commands, "\n"), commands);
+  return words_begin(line, "Suspend-ClusterNode", &words);
+}
+
+void patch_night_reorder(const struct patch_night *night, const char *commands,
+                         const uint8_t turns[NODES_MAX], struct text *reordered) {
+  const char *begins[NODES_MAX + 1] = {0};
+  size_t count = 0;
+  if (night->is_updating_run) {
+    patch_updating_reorder(night, commands, turns, reordered);
+    return;
+  }
+  while (*commands != '\0') {
+    if (count < NODES_MAX && begins_turn(commands))
+      begins[count++] = commands;
+    commands += strcspn(commands, "\n");
+    commands += *commands == '\n';
+  }
+  assert(count == night->node_count);
+  begins[count] = commands;
+  for (size_t i = 0; i < count; i++)
+    text_add_n(reordered, begins[turns[i]], (size_t)(begins[turns[i] + 1] - begins[turns[i]]));
+}
+
+/* Returns true if every VM is where it was at the start. */
+static bool look_at_placement(const struct cluster *cluster, struct patch_night *night) {
+  const struct cluster *start = world_cluster(night->ready);
+  bool is_same = true;
+  for (uint32_t i = 0; is_same && i < start->count[OBJECT_VM]; i++)
+    is_same = cluster_vm(cluster, i)->host == cluster_vm(start, i)->host;
+  if (!is_same && night->failed_drains == 0)
+    night->turns_are_independent = false;
+  return is_same;
+}
+
+void patch_night_begin_turn(struct sandbox *sandbox, uint32_t node, struct patch_night *night) {
+  const struct cluster *cluster = world_cluster(sandbox->world);
+  assert(night->node_count < NODES_MAX);
+  struct patched_node *patched = &night->nodes[night->node_count++];
+  (void)snprintf(patched->name, sizeof patched->name, "%s",
+                 cluster_name(cluster, OBJECT_NODE, node));
+  patched->orders_at_start =
+      drain_orders_judge(sandbox, world_cluster(night->ready), node, &night->failing_order);
+  patched->orders = look_at_placement(cluster, night)
+                        ? patched->orders_at_start
+                        : drain_orders_judge(sandbox, cluster, node, &night->failing_order);
 }
 
 void patch_night_look_at_drain(const struct cluster *cluster, uint32_t node, bool degraded,
@@ -102,8 +157,7 @@ static bool run_step(struct sandbox *sandbox, const char *line, struct patch_nig
       node = cluster_find(world_cluster(sandbox->world), OBJECT_NODE, words.word[2].text);
     if (node == CLUSTER_NONE || night->node_count == NODES_MAX)
       return false;
-    (void)snprintf(night->nodes[night->node_count++].name, NAME_BYTES_MAX, "%s",
-                   cluster_name(world_cluster(sandbox->world), OBJECT_NODE, node));
+    patch_night_begin_turn(sandbox, node, night);
   }
   if (phase == PATCH_PHASES || night->node_count == 0)
     return false;
@@ -162,6 +216,9 @@ bool patch_night_run(struct sandbox *sandbox, const struct world *ready, const c
   bool ok = sandbox_begin(sandbox, ready);
   uint32_t lacked_multichannel = world_lacked_multichannel(sandbox->world);
   memset(night, 0, sizeof *night);
+  night->ready = ready;
+  night->turns_are_independent =
+      capacity_running_nodes(world_cluster(ready)) == capacity_open_nodes(world_cluster(ready));
   night->is_updating_run = patch_updating_is(commands);
   if (ok && night->is_updating_run)
     ok = patch_updating_run(sandbox, commands, night);
@@ -181,6 +238,7 @@ bool patch_night_run(struct sandbox *sandbox, const struct world *ready, const c
   night->lost_volumes = sandbox->watch.lost_volumes > 0;
   night->lacks_multichannel = world_lacked_multichannel(sandbox->world) != lacked_multichannel;
   look_at_vms(sandbox, night);
+  (void)look_at_placement(world_cluster(sandbox->world), night);
   for (const char *name = NULL; (name = string_list_next(&night->delayed, name)) != NULL;)
     wording_add_once(&night->stuck, name); /* the real causes come first */
   return true;
@@ -195,6 +253,16 @@ void patch_night_free(struct patch_night *night) {
   string_list_free(&night->down);
   string_list_free(&night->left_down);
   string_list_free(&night->unclustered);
+  text_free(&night->failing_order);
+}
+
+bool patch_night_can_fail(const struct patch_night *night) {
+  return night->failed_drains > 0 || night->failing_order.used > 0;
+}
+
+bool patch_night_is_harmful(const struct patch_night *night) {
+  return night->failed_drains > 0 || night->lost_quorum || night->lost_volumes ||
+         night->skipped.items.used > 0 || night->down.items.used > 0;
 }
 
 uint64_t patch_night_migrating(const struct patch_night *night) {

@@ -24,7 +24,7 @@ static bool drains_succeed(struct sandbox *sandbox, const struct world *ready, c
   struct patch_night *night = calloc(1, sizeof *night);
   if (night == NULL)
     return sandbox_fail(sandbox, "out of memory");
-  bool succeed = patch_night_run(sandbox, ready, trial, night) && night->failed_drains == 0;
+  bool succeed = patch_night_run(sandbox, ready, trial, night) && !patch_night_can_fail(night);
   patch_night_free(night);
   free(night);
   return succeed;
@@ -33,6 +33,22 @@ static bool drains_succeed(struct sandbox *sandbox, const struct world *ready, c
 static bool drains_later(const struct idle_day *day, const struct world *world, struct text *harm) {
   (void)harm; /* only a caution prints it */
   return drains_succeed(day->sandbox, world, day->question);
+}
+
+/* Added hosts take their turns before those that are paused. */
+static void write_night(const struct patch_case *problem, const struct cluster *cluster,
+                        struct text *commands) {
+  const struct cluster *before = world_cluster(problem->ready);
+  const char *trial = text_get(&problem->trial);
+  if (patch_updating_is(trial)) {
+    patch_updating_rewrite(cluster, trial, commands);
+    return;
+  }
+  bool ends_with_trial = capacity_running_nodes(before) != capacity_open_nodes(before);
+  text_add(commands, ends_with_trial ? "" : trial);
+  patch_night_write(cluster, capacity_nodes(cluster) & ~capacity_nodes(before), NULL,
+                    PATCH_DEFAULT_REBOOT, NULL, commands);
+  text_add(commands, ends_with_trial ? trial : "");
 }
 
 /* Tries so many more hosts, or for 0 the moves. */
@@ -54,13 +70,8 @@ static bool helps(const struct patch_case *problem, int hosts) {
     ready = started;
     text_clear(&commands);
   }
-  bool ends_with_trial = patch_night_last_nodes(before) != 0;
-  text_add(&commands, ends_with_trial ? "" : text_get(&problem->trial));
-  if (ready != NULL && !patch_updating_is(text_get(&problem->trial)))
-    patch_night_write(world_cluster(ready),
-                      capacity_nodes(world_cluster(ready)) & ~capacity_nodes(before), NULL,
-                      PATCH_DEFAULT_REBOOT, NULL, &commands);
-  text_add(&commands, ends_with_trial ? text_get(&problem->trial) : "");
+  if (ready != NULL)
+    write_night(problem, world_cluster(ready), &commands);
   bool result = ready != NULL && capacity_of_stranded_vms(world_cluster(ready)).vms == 0 &&
                 drains_succeed(sandbox, ready, text_get(&commands));
   world_destroy(ready);

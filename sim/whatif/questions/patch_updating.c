@@ -2,17 +2,63 @@
 #include "model/state/node_set.h"
 #include "model/updating/updating_run.h"
 #include "sim/scenario/language/quantity.h"
+#include "sim/scenario/language/quoting.h"
 #include "sim/whatif/questions/capacity.h"
 #include <inttypes.h>
-#include <stdio.h>
 #include <string.h>
 
 #define MINUTE UINT64_C(60000000)
 #define INVOKE "Invoke-CauRun "
+#define ORDER  "-NodeOrder "
 
 void patch_updating_prepare(const char *install, const char *reboot, struct text *commands) {
   text_format(commands, "updates * 1\ntiming install=%s restart=%s\n",
               install != NULL ? install : "0s", reboot);
+}
+
+static uint64_t with_fewest_roles(const struct cluster *cluster, uint64_t nodes) {
+  uint64_t fewest = 0;
+  uint32_t least = UINT32_MAX;
+  for (; nodes != 0; nodes &= nodes - 1) {
+    uint32_t node = node_set_first(nodes), roles = cluster_node(cluster, node)->groups;
+    if (roles <= least)
+      fewest = (roles < least ? 0 : fewest) | node_set_of(node);
+    least = roles < least ? roles : least;
+  }
+  return fewest;
+}
+
+/* Without -NodeOrder, the IDs of the nodes would decide among equals. */
+static void begin_run(const struct cluster *cluster, struct text *commands) {
+  uint64_t nodes = capacity_running_nodes(cluster);
+  for (const char *before = INVOKE ORDER; nodes != 0; before = ",") {
+    uint64_t fewest = with_fewest_roles(cluster, nodes);
+    uint32_t node = patch_night_take_next(cluster, &fewest);
+    nodes &= ~node_set_of(node);
+    text_format(commands, "%s%s", before, AS_NAME(cluster_name(cluster, OBJECT_NODE, node)));
+  }
+}
+
+/* Returns what follows the name of the cmdlet and the order that begin_run() has written. */
+static const char *rest_of_run(const char *commands) {
+  const char *rest = commands + strlen(INVOKE) - 1;
+  const char *after_order = strstr(rest, " -MaxFailedNodes ");
+  return strncmp(rest, " " ORDER, strlen(" " ORDER)) == 0 && after_order != NULL ? after_order
+                                                                                 : rest;
+}
+
+void patch_updating_rewrite(const struct cluster *cluster, const char *commands,
+                            struct text *rewritten) {
+  begin_run(cluster, rewritten);
+  text_add(rewritten, rest_of_run(commands));
+}
+
+void patch_updating_reorder(const struct patch_night *night, const char *commands,
+                            const uint8_t turns[NODES_MAX], struct text *reordered) {
+  for (size_t i = 0; i < night->node_count; i++)
+    text_format(reordered, "%s%s", i == 0 ? INVOKE ORDER : ",",
+                AS_NAME(night->nodes[turns[i]].name));
+  text_add(reordered, rest_of_run(commands));
 }
 
 /* The timeout for a restart begins when the planned time is over. */
@@ -22,8 +68,8 @@ void patch_updating_write(const struct cluster *cluster, const char *reboot,
   uint64_t off = 0;
   (void)quantity_parse(reboot, QUANTITY_DURATION, &off);
   uint64_t minutes = off / MINUTE + timeout->initial;
-  text_format(commands,
-              INVOKE "-MaxFailedNodes %" PRIu32 " -RebootTimeoutMinutes %" PRIu64 " -Force\n",
+  begin_run(cluster, commands);
+  text_format(commands, " -MaxFailedNodes %" PRIu32 " -RebootTimeoutMinutes %" PRIu64 " -Force\n",
               node_set_count(capacity_nodes(cluster)) - 1,
               minutes < timeout->maximum ? minutes : timeout->maximum);
 }
@@ -35,7 +81,7 @@ bool patch_updating_is(const char *commands) {
 /* --- following the run --- */
 
 struct follower {
-  const struct world *world;
+  struct sandbox *sandbox;
   struct patch_night *night;
   uint32_t run;     /* CLUSTER_NONE until it has started */
   uint32_t entry;   /* of the node whose turn it is, or CLUSTER_NONE */
@@ -78,7 +124,7 @@ static const char *reason_of(enum updating_failure failure) {
 }
 
 static void end_turn(struct follower *follower) {
-  const struct cluster *cluster = world_cluster(follower->world);
+  const struct cluster *cluster = world_cluster(follower->sandbox->world);
   struct patch_night *night = follower->night;
   uint32_t entry = follower->entry;
   follower->entry = CLUSTER_NONE;
@@ -99,20 +145,19 @@ static void end_turn(struct follower *follower) {
 
 /* Makes `entry` the last node of the night, unless its host was down at the start. */
 static void begin_turn(struct follower *follower, uint32_t entry) {
-  const struct cluster *cluster = world_cluster(follower->world);
+  const struct cluster *cluster = world_cluster(follower->sandbox->world);
   struct patch_night *night = follower->night;
   uint32_t node = (uint32_t)hardware_number(cluster, entry, HW_RUN_NODE_HOST);
   if (!node_set_has(follower->running, node))
     return;
   follower->running &= ~node_set_of(node);
   follower->entry = entry;
-  (void)snprintf(night->nodes[night->node_count++].name, NAME_BYTES_MAX, "%s",
-                 cluster_name(cluster, OBJECT_NODE, node));
+  patch_night_begin_turn(follower->sandbox, node, night);
 }
 
 /* Only the last attempt counts, because a drain can succeed when it is tried again. */
 static void look_at_drain(const struct follower *follower) {
-  const struct cluster *cluster = world_cluster(follower->world);
+  const struct cluster *cluster = world_cluster(follower->sandbox->world);
   struct patch_night *night = follower->night;
   uint32_t node = (uint32_t)hardware_number(cluster, follower->entry, HW_RUN_NODE_HOST);
   if (!night->nodes[night->node_count - 1].drain_failed &&
@@ -125,9 +170,9 @@ static void look_at_drain(const struct follower *follower) {
 
 static void follow(void *context) {
   struct follower *follower = context;
-  const struct cluster *cluster = world_cluster(follower->world);
+  const struct cluster *cluster = world_cluster(follower->sandbox->world);
   struct patch_night *night = follower->night;
-  uint64_t now = world_now(follower->world);
+  uint64_t now = world_now(follower->sandbox->world);
   if (follower->entry != CLUSTER_NONE)
     night->nodes[night->node_count - 1].lasted[night->phase] += now - follower->since;
   follower->since = now;
@@ -149,7 +194,7 @@ static void follow(void *context) {
 
 bool patch_updating_run(struct sandbox *sandbox, const char *commands, struct patch_night *night) {
   const struct cluster *cluster = world_cluster(sandbox->world);
-  struct follower follower = {.world = sandbox->world,
+  struct follower follower = {.sandbox = sandbox,
                               .night = night,
                               .run = CLUSTER_NONE,
                               .entry = CLUSTER_NONE,

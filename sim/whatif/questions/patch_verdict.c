@@ -7,7 +7,7 @@
 #include "sim/whatif/questions/loss.h"
 #include "sim/whatif/questions/mobility_fixes.h"
 #include "sim/whatif/questions/obstacle.h"
-#include "sim/whatif/questions/patch_night.h"
+#include "sim/whatif/questions/patch_orders.h"
 #include "sim/whatif/questions/patch_remedy.h"
 #include "sim/whatif/questions/spaces_direct.h"
 #include "sim/whatif/wording.h"
@@ -23,7 +23,8 @@ enum { NODES_NAMED = 16, VMS_NAMED = 12 };
 
 struct patching {
   struct inquiry *inquiry;
-  struct patch_night *nights; /* one per arm */
+  struct patch_night *nights;      /* one per arm */
+  struct host_orders *host_orders; /* one per arm */
   size_t count;
   bool calibrated;
   bool repairs; /* the model repairs the storage, in place of a wait that the user has given */
@@ -91,8 +92,7 @@ static uint64_t install_time(const struct patching *patching, size_t arm) {
 /* --- the headline --- */
 
 static bool is_harmful(const struct patch_night *night) {
-  return night->failed_drains > 0 || night->lost_quorum || night->lost_volumes ||
-         night->skipped.items.used > 0 || night->down.items.used > 0;
+  return patch_night_is_harmful(night) || patch_night_can_fail(night);
 }
 
 static bool patches_later(const struct idle_day *day, const struct world *world,
@@ -102,7 +102,9 @@ static bool patches_later(const struct idle_day *day, const struct world *world,
     return sandbox_fail(day->sandbox, "out of memory");
   bool succeeds = patch_night_run(day->sandbox, world, day->question, night) && !is_harmful(night);
   if (!succeeds)
-    text_add(harm, night->down.items.used > 0 ? "patching causes downtime" : "patching fails");
+    text_add(harm, night->down.items.used > 0      ? "patching causes downtime"
+                   : patch_night_is_harmful(night) ? "patching fails"
+                                                   : "a drain can fail");
   patch_night_free(night);
   free(night);
   return succeeds;
@@ -186,7 +188,11 @@ static void say_patch_verdict(const struct patching *patching, size_t worst, siz
     return;
   }
   verdict->negative = true;
-  text_add(text, night->down.items.used > 0 ? "Patching causes downtime" : "Patching fails");
+  bool depends = patch_orders_of_vms_decide(night);
+  if (depends)
+    text_add(text, night->is_updating_run ? "Patching can fail" : "Patching can cause downtime");
+  else
+    text_add(text, night->down.items.used > 0 ? "Patching causes downtime" : "Patching fails");
   if (verdict->converted && night->obstacle == LOG_ID_MIGRATION_PROCESSOR_FEATURES)
     text_add(text, " without processor compatibility");
   if (patching->count > 1 && harmful == patching->count)
@@ -196,7 +202,12 @@ static void say_patch_verdict(const struct patching *patching, size_t worst, siz
   if (patching->count > 1)
     text_format(text, ". With \"%s\"", option_name(patching, worst));
   text_add(text, ": ");
-  say_harm(verdict, night, text);
+  if (depends)
+    patch_orders_say_drains(night, verdict, text);
+  else
+    say_harm(verdict, night, text);
+  if (depends || night->failed_drains == 0)
+    patch_orders_warn_of_drain(night, verdict);
   if (night->failed_drains > 0 && night->is_updating_run)
     verdict_add(&verdict->warnings,
                 "The updating run does not restart such a node, so it is not updated. The "
@@ -321,14 +332,21 @@ static void draw_totals(const struct patching *patching, size_t fastest) {
 
 /* --- advice --- */
 
+static bool no_setting_helps(const struct patch_night *night) {
+  return patch_orders_lack_memory(night) || night->obstacle == OBSTACLE_NO_NODE ||
+         night->obstacle_at_start == OBSTACLE_MEMORY ||
+         night->obstacle == LOG_ID_MIGRATION_PROCESSOR_VENDOR;
+}
+
 static void advise_on_patching(const struct patching *patching, size_t worst) {
   const struct patch_night *night = &patching->nights[worst];
   struct string_list *advice = &patching->inquiry->verdict->advice;
   struct string_list *hints = &patching->inquiry->verdict->hints;
-  if (night->obstacle == OBSTACLE_MEMORY || night->obstacle == OBSTACLE_NO_NODE ||
-      night->obstacle_at_start == OBSTACLE_MEMORY ||
-      night->obstacle == LOG_ID_MIGRATION_PROCESSOR_VENDOR) { /* no setting helps */
-    if (!patching->inquiry->verdict->without_remedy)
+  if (no_setting_helps(night)) {
+    bool has_order =
+        night->obstacle_at_start != OBSTACLE_MEMORY &&
+        patch_orders_advise(&patching->host_orders[worst], night, patching->inquiry->verdict);
+    if (!has_order && !patching->inquiry->verdict->without_remedy)
       patch_remedy_advise(patching->inquiry, worst);
   } else if (night->stuck.items.used > 0) {
     if (night->obstacle == LOG_ID_MIGRATION_PROCESSOR_FEATURES)
@@ -381,6 +399,22 @@ static void say_blackouts(const struct patching *patching) {
   verdict_add(&verdict->hints, "--network and --parallel compare such changes.");
 }
 
+/* For the options that work.  One failing order of the hosts is enough. */
+static void caution_of_orders(const struct patching *patching) {
+  struct verdict *verdict = patching->inquiry->verdict;
+  bool has_failing_order = false;
+  for (size_t arm = 0; arm < patching->count; arm++) {
+    const struct patch_night *night = &patching->nights[arm];
+    if (is_harmful(night))
+      continue;
+    patch_orders_doubt_drains(night, verdict);
+    has_failing_order =
+        has_failing_order ||
+        patch_orders_caution(&patching->host_orders[arm], night,
+                             patching->count > 1 ? option_name(patching, arm) : NULL, verdict);
+  }
+}
+
 static void conclude_patching(const struct patching *patching) {
   struct verdict *verdict = patching->inquiry->verdict;
   size_t worst = 0, fastest = 0;
@@ -396,6 +430,7 @@ static void conclude_patching(const struct patching *patching) {
       verdict_doubt(verdict, "SMB Multichannel is not simulated, and would make migrations faster");
   }
   say_patch_verdict(patching, worst, fastest);
+  caution_of_orders(patching);
   if (install_time(patching, fastest) == 0) {
     verdict_doubt(verdict, "the time to install the updates is left out");
     verdict_add(&verdict->hints, "--install adds the time to install the updates.");
@@ -420,10 +455,14 @@ bool inquiry_patching(struct inquiry *inquiry) {
   const struct study *study = inquiry->study;
   struct patching patching = {.inquiry = inquiry,
                               .nights = calloc(study->arm_count, sizeof *patching.nights),
+                              .host_orders = calloc(study->arm_count, sizeof *patching.host_orders),
                               .count = study->arm_count,
                               .calibrated = is_calibrated(inquiry)};
-  if (patching.nights == NULL)
+  if (patching.nights == NULL || patching.host_orders == NULL) {
+    free(patching.nights);
+    free(patching.host_orders);
     return sandbox_fail(&inquiry->sandbox, "out of memory");
+  }
   bool ok = study->horizon == 0;
   text_add(&inquiry->verdict->question, "Can the nodes be patched without downtime, and how fast?");
   for (size_t arm = 0; ok && arm < study->arm_count; arm++) {
@@ -438,6 +477,8 @@ bool inquiry_patching(struct inquiry *inquiry) {
     if (ok) {
       inquiry_doubt_demand(inquiry, ready);
       patching.nights[arm].obstacle_at_start = loss_at_start(world_cluster(ready)).obstacle;
+      patching.host_orders[arm] =
+          patch_orders_search(&inquiry->sandbox, ready, text_get(&trial), &patching.nights[arm]);
     }
     if (ok && !is_harmful(&patching.nights[arm]))
       idle_day_caution(
@@ -451,6 +492,7 @@ bool inquiry_patching(struct inquiry *inquiry) {
     conclude_patching(&patching);
   for (size_t arm = 0; arm < study->arm_count; arm++)
     patch_night_free(&patching.nights[arm]);
+  free(patching.host_orders);
   free(patching.nights);
   return ok;
 }
