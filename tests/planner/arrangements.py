@@ -140,6 +140,11 @@ def write_workbook(folder, tables):
     return "book.xlsx"
 
 
+def without_files(answer):
+    """Only these two parts of an answer may tell how the files were arranged."""
+    return re.sub(r"\d+ VMs? listed in several files or sheets counted once; |To replay the worst trial: .*", "", answer)
+
+
 class Planner:
     """Asks about one cluster, each time with files in a new folder."""
 
@@ -173,9 +178,9 @@ class Planner:
     def expect_same(self, files, question, wanted, *options):
         """The whole answer counts, with its cautions, tables and remedy."""
         done = self.ask(files, question, *options)
-        text = re.sub(r"\d+ VMs? listed in several files or sheets counted once; ", "", done.stdout)
-        lines = [(line, other) for line, other in zip(text.split("\n"), wanted.stdout.split("\n"), strict=False) if line != other]
-        self.expect(done.returncode == wanted.returncode and text == wanted.stdout, files, question, f"differs: {lines[:1] or done.stderr}")
+        text, wanted_text = without_files(done.stdout), without_files(wanted.stdout)
+        lines = [(line, other) for line, other in zip(text.split("\n"), wanted_text.split("\n"), strict=False) if line != other]
+        self.expect(done.returncode == wanted.returncode and text == wanted_text, files, question, f"differs: {lines[:1] or done.stderr}")
 
 
 def check_cluster(seed):
