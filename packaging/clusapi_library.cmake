@@ -50,7 +50,8 @@ endfunction()
 set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree
   WsfcsimWriteValidationReport WsfcsimIsAttached WsfcsimDriveClock WsfcsimActForModules WsfcsimGaps WsfcsimNoteGap
   WsfcsimFindPlacesWith WsfcsimJudgeGapsBy WsfcsimObserveCalls WsfcsimCommandEx WsfcsimRefusesProgram
-  WsfcsimRun WsfcsimReason WsfcsimCreateEventPort WsfcsimFailCalls WsfcsimCallCount WsfcsimWatchCommand)
+  WsfcsimRun WsfcsimReason WsfcsimCreateEventPort WsfcsimFailCalls WsfcsimCallCount WsfcsimWatchCommand
+  WsfcsimTickCount WsfcsimClockLead WsfcsimJumpToEvent)
 set(resutils_names "")
 if(NOT WIN32)
   list(APPEND clusapi_names GetLastError SetLastError) # kernel32's on Windows

@@ -1,5 +1,4 @@
-/* Starts the live migration of SQL01 and cancels it, while a second thread listens for changes.
- * Run it with WSFCSIM_CLOCK=real, so that listening takes no time, as on Windows. */
+/* Starts the live migration of SQL01 and cancels it, while a second thread listens for changes. */
 #include <clusapi.h>
 #include <pthread.h>
 #include <stdio.h>

@@ -80,4 +80,7 @@ void notify_port_go_back(struct notify_port *port, const struct world *world);
 struct notify_port *clusapi_notify_port(HCHANGE change, bool second_interface);
 void clusapi_tell(struct notify_port *port, const struct notify_indication *indication);
 
+/* The port that has this event of GetNotifyEventHandle(), or NULL. */
+struct notify_port *clusapi_port_of_event(HANDLE event);
+
 #endif

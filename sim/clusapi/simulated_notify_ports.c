@@ -357,6 +357,13 @@ bool simulated_clusapi_tell_events(void) {
   return any;
 }
 
+struct notify_port *clusapi_port_of_event(HANDLE event) {
+  for (uint32_t i = 0; event != NULL && i < port_count; i++)
+    if (ports[i].open && ports[i].event == event)
+      return &ports[i];
+  return NULL;
+}
+
 /* sdk-api getnotifyeventhandle: one event a port, which closes with it. */
 DWORD WINAPI simulated_GetNotifyEventHandle(HCHANGE change, HANDLE *target) {
   uint32_t index = 0;

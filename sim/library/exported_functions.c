@@ -8,8 +8,8 @@
 #include "sim/library/library_gaps.h"
 #include "sim/library/library_opening.h"
 #include "sim/library/library_server.h"
-#include "sim/library/program_threads.h"
-#include "sim/remote/calling_thread.h"
+#include "sim/library/notify_events.h"
+#include "sim/remote/remote_clusapi.h"
 #include <errno.h>
 
 /* The lock is not held where there is no cluster. */
@@ -69,7 +69,6 @@ static const DWORD dwControlCode = 0;
   result WINAPI name parameters {                                                                  \
     COUNT_OR_FAIL(failure, result, name)                                                           \
     result answer = call_##name arguments;                                                         \
-    program_threads_note_call();                                                                   \
     if (IS_GAP_##failure(answer))                                                                  \
       library_gap_of_call(#name, dwControlCode);                                                   \
     return answer;                                                                                 \
@@ -104,29 +103,20 @@ static const DWORD dwControlCode = 0;
   } while (library_wait_again(&wait, &status));                                                    \
   return (result)(status == WIN32_SUCCESS ? status : fail(status));
 
-#define EXPORTED_WAIT(result, name, parameters, arguments)                                         \
+#define WAITING(result, name, parameters, arguments)                                               \
   result WINAPI name parameters {                                                                  \
     COUNT_OR_FAIL(STATUS, result, name)                                                            \
-    volatile result answer = 0; /* the next macro may use setjmp() */                              \
-    program_threads_begin_wait();                                                                  \
-    ON_CANCEL_BEGIN(program_threads_end_wait, NULL);                                               \
-    answer = call_##name arguments;                                                                \
-    ON_CANCEL_END();                                                                               \
-    program_threads_end_wait(NULL);                                                                \
-    return answer;                                                                                 \
+    FORWARD(name, arguments)                                                                       \
+    WAIT(result, name, arguments)                                                                  \
   }
 
-#define WAITING(result, name, parameters, arguments)                                               \
-  static result call_##name parameters{FORWARD(name, arguments) WAIT(                              \
-      result, name, arguments)} EXPORTED_WAIT(result, name, parameters, arguments)
-
 #define BLOCKING(result, name, parameters, arguments)                                              \
-  static result call_##name parameters {                                                           \
+  result WINAPI name parameters {                                                                  \
+    COUNT_OR_FAIL(STATUS, result, name)                                                            \
     FORWARD(name, arguments)                                                                       \
     DWORD dwMilliseconds = INFINITE;                                                               \
     WAIT(result, name, arguments)                                                                  \
-  }                                                                                                \
-  EXPORTED_WAIT(result, name, parameters, arguments)
+  }
 
 #define FUNCTION(failure, ...)       FUNCTION_##failure(failure, __VA_ARGS__)
 #define FUNCTION_STATUS              ORDINARY
@@ -173,6 +163,16 @@ DWORD WINAPI WsfcsimComputerName(LPWSTR name, DWORD units) {
   status = simulated_clusapi_computer_name(name, units);
   (void)library_leave();
   return status;
+}
+
+/* For the waits of sim/win32.  If this thread's wait on the event's port would make the clock jump,
+ * jumps to the port's next notification, at most by the time-out.  Otherwise it returns at once.
+ * Returns FALSE if the handle is not the event of a port. */
+BOOL WINAPI WsfcsimJumpToEvent(HANDLE event, DWORD milliseconds);
+BOOL WINAPI WsfcsimJumpToEvent(HANDLE event, DWORD milliseconds) {
+  if (library_server_is_used())
+    return remote_clusapi_jump_to_event(event, milliseconds);
+  return notify_events_pumps() && library_jump_to_event(event, milliseconds);
 }
 
 #ifndef _WIN32

@@ -35,6 +35,10 @@ void library_await_note_user(void) {
     shared_cluster_note_user(&awaits.shared, flags == REQUEST_OTHER_THREAD);
 }
 
+bool library_await_has_several_users(void) {
+  return awaits.shared.users == USERS_SEVERAL;
+}
+
 bool library_await_holds_clock(void) {
   return awaits.paused != NULL;
 }

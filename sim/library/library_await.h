@@ -13,6 +13,7 @@ void library_await_forked(void);
 
 /* The calling thread makes a request that is more than closing a handle. */
 void library_await_note_user(void);
+bool library_await_has_several_users(void);
 
 /* Whether an `await` has released the lock for a turn.  The clock must not jump then. */
 bool library_await_holds_clock(void);

@@ -1,8 +1,10 @@
 #include "sim/library/library_cluster.h"
 #include "model/quorum/quorum.h"
 #include "model/state/status.h"
+#include "sim/clusapi/notify_ports.h"
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/labs/watched_lab.h"
+#include "sim/library/hosts_clock.h"
 #include "sim/library/library_await.h"
 #include "sim/library/library_exit.h"
 #include "sim/library/library_gaps.h"
@@ -11,7 +13,7 @@
 #include "sim/library/library_server.h"
 #include "sim/library/library_story.h"
 #include "sim/library/notify_events.h"
-#include "sim/library/program_threads.h"
+#include "sim/library/port_listeners.h"
 #include "sim/library/slept_time.h"
 #include "sim/remote/calling_thread.h"
 #include "sim/remote/process_forks.h"
@@ -46,6 +48,7 @@ static struct {
   bool sleeps;               /* virtual time, and the time that the program slept */
   uint64_t call_cost;        /* microseconds of virtual time */
   uint64_t last_call;        /* when one ended, on the wall clock, nanoseconds */
+  uint64_t records;          /* world_record_count() before the call could change anything */
   struct watched_line *jobs; /* those of the paused lines that have WATCH_JOB */
   unsigned paused_lines;     /* lines that use the world, but have released the lock */
   bool ended;                /* the process ends */
@@ -117,6 +120,8 @@ static void begin_cluster(void) {
   if (library.cluster.database != NULL)
     has_opened_database = true;
   start_clock();
+  listeners_reset();
+  hosts_clock_begin(library.started / 1000, library.started_here, library.speed > REAL_SPEED);
 }
 
 static void open_cluster(void) {
@@ -175,7 +180,7 @@ static void in_forked(void) {
   library.jobs = NULL;
   library_lock_forked();
   library_await_forked();
-  program_threads_forked();
+  listeners_reset();
   notify_events_forked();
 }
 
@@ -234,29 +239,6 @@ uint32_t library_start(const char *scenario) {
 
 /* --- another cluster --- */
 
-static void forget(struct library_choice *choice) {
-  free((char *)choice->scenario);
-  free((char *)choice->database);
-}
-
-static bool remember(const struct library_choice *choice, struct library_choice *own) {
-  const char *const from[] = {choice->scenario, choice->database};
-  char *to[2] = {NULL, NULL};
-  bool ok = true;
-  for (size_t i = 0; i < 2; i++) {
-    if (from[i] == NULL)
-      continue;
-    to[i] = malloc(strlen(from[i]) + 1);
-    ok = ok && to[i] != NULL;
-    if (to[i] != NULL)
-      strcpy(to[i], from[i]);
-  }
-  *own = (struct library_choice){.scenario = to[0], .database = to[1], .lab = choice->lab};
-  if (!ok)
-    forget(own);
-  return ok;
-}
-
 /* The database of the cluster so far can be opened again only when it is closed. */
 static bool is_open(const char *database) {
   return !library.orphan && database != NULL && library.cluster.database != NULL &&
@@ -280,7 +262,7 @@ static uint32_t change_cluster(const struct library_choice *choice) {
     library_close(&library.cluster);
     (void)simulated_clusapi_attach(next.world);
   }
-  forget(&library.choice);
+  library_choice_free(&library.choice);
   library.choice = *choice;
   library.chosen = true;
   library.orphan = false;
@@ -292,11 +274,11 @@ static uint32_t change_cluster(const struct library_choice *choice) {
 
 uint32_t library_choose(const struct library_choice *choice, const char *clock) {
   struct library_choice own;
-  if (!remember(choice, &own))
+  if (!library_choice_copy(choice, &own))
     return WIN32_NOT_ENOUGH_MEMORY;
   uint32_t status = start_and_lock();
   if (status != WIN32_SUCCESS) {
-    forget(&own);
+    library_choice_free(&own);
     return status;
   }
   bool is_busy = refuses_replacement();
@@ -312,7 +294,7 @@ uint32_t library_choose(const struct library_choice *choice, const char *clock) 
   if (status != WIN32_SUCCESS) {
     library.speed = speed;
     library.sleeps = sleeps;
-    forget(&own);
+    library_choice_free(&own);
   }
   library_unlock();
   return status;
@@ -362,14 +344,27 @@ uint64_t library_time(void) {
 }
 
 /* At a high speed, the limit of an `await` would be over before the turn of the other threads. */
-static uint64_t time_by_wall_clock(void) {
+static uint64_t time_by_wall_clock(uint64_t wall) {
   uint64_t speed = library_await_holds_clock() ? REAL_SPEED : library.speed;
-  return library.started_here + (uv_hrtime() - library.started) / 1000 * speed / 100;
+  return library.started_here + (wall / 1000 - library.started / 1000) * speed / 100;
+}
+
+/* A wait or a line also calls this first, so that its jump is not set off against earlier sleep. */
+static void note_hosts_clock(uint64_t wall) {
+  hosts_clock_note(wall / 1000, library.speed > 0 ? time_by_wall_clock(wall) : library_time());
+}
+
+void library_note_fast_clock(void) {
+  if (!library_lock())
+    return;
+  if (library.speed > 0)
+    note_hosts_clock(uv_hrtime());
+  library_unlock();
 }
 
 /* A clock that is real, or a multiple of it, has gone on since the last call. */
 static void keep_up(void) {
-  (void)world_run(library.cluster.world, time_by_wall_clock(), NULL, NULL);
+  (void)world_run(library.cluster.world, time_by_wall_clock(uv_hrtime()), NULL, NULL);
 }
 
 /* A call that waits comes here for each try, and must count the same sleep only once. */
@@ -384,6 +379,9 @@ static void catch_up_with_sleep(void) {
 static void catch_up_with_wall_clock(void) {
   if (library.speed > 0)
     keep_up();
+  else if (listeners_have_asked() &&
+           listeners_follow(library.cluster.world, library.last_call, uv_hrtime()))
+    slept_time_begin(uv_hrtime());
   else if (library.sleeps)
     catch_up_with_sleep();
 }
@@ -391,6 +389,15 @@ static void catch_up_with_wall_clock(void) {
 /* Whether a call that waits makes the clock jump. */
 static bool clock_jumps(void) {
   return library.speed == 0 && !library_await_holds_clock();
+}
+
+/* Whether listeners and the events of ports follow the wall clock, although other waits jump. */
+static bool listening_takes_real_time(void) {
+  return library.sleeps && !remote_clusapi_drives();
+}
+
+static bool thread_listens(void) {
+  return listeners_include_this_thread() && listening_takes_real_time();
 }
 
 /* Why there is no cluster for a call.  What was wrong with a database may be over. */
@@ -430,6 +437,7 @@ static uint32_t enter(bool to_close) {
   }
   simulated_clusapi_begin_call();
   catch_up_with_wall_clock();
+  library.records = world_record_count(library.cluster.world);
   return WIN32_SUCCESS;
 }
 
@@ -484,6 +492,8 @@ static uint32_t commit_and_unlock(void) {
   uint32_t status = library.status == LIBRARY_HAS_ENDED ? library.status : keep();
   errno = number;
   library.last_call = uv_hrtime();
+  if (status == WIN32_SUCCESS)
+    note_hosts_clock(library.last_call);
   if (library.sleeps)
     slept_time_begin(library.last_call);
   (void)simulated_clusapi_tell_events();
@@ -499,6 +509,8 @@ static uint32_t commit_and_unlock(void) {
 }
 
 uint32_t library_leave(void) {
+  if (world_record_count(library.cluster.world) != library.records)
+    listeners_note_change();
   if (clock_jumps())
     (void)world_run(library.cluster.world, library_time() + library.call_cost, NULL, NULL);
   return commit_and_unlock();
@@ -582,7 +594,7 @@ static enum world_run wait_and_call_back(void *context, struct world *world, uin
     if (end != WORLD_TIME_UP || until >= deadline)
       return end;
     call_back(line);
-    until = follows_wall_clock(line) ? time_by_wall_clock() : next_callback_time(world);
+    until = follows_wall_clock(line) ? time_by_wall_clock(uv_hrtime()) : next_callback_time(world);
   }
   world_keep_together(world, false);
   return WORLD_STOPPED;
@@ -625,7 +637,9 @@ void library_command(const char *text, const struct line_watcher *watcher,
   bool is_watched = watcher != NULL &&
                     (watcher->watch != WATCH_CHANGES || scenario_line_effect(text) == LINE_CHANGES);
   struct library_await await;
+  uint64_t records = library.records;
   library_await_note_user();
+  note_hosts_clock(uv_hrtime());
   const struct scenario_host *await_host = library_await_host(&await, text);
   if (remote_clusapi_modules_flag() == 0)
     course_note_line(library.cluster.world, text);
@@ -639,6 +653,9 @@ void library_command(const char *text, const struct line_watcher *watcher,
   else if (!answer->ok)
     simulated_clusapi_take_back();
   live_story_after_line(library.story, text, is_told, answer);
+  library.records = world_record_count(library.cluster.world);
+  if (library.records != records && answer->ok && scenario_line_effect(text) == LINE_CHANGES)
+    listeners_note_change();
   start_clock();
 }
 
@@ -650,15 +667,21 @@ static bool something_waits(const struct world *world, void *context) {
   return simulated_clusapi_tell_events();
 }
 
-/* A virtual clock stands still while the program is at work, and goes on to the next notification
- * when it has been quiet for a while: it waits. */
+/* Nothing shows whether the program waits for an event, so the clock follows the wall clock.  If it
+ * must jump instead, a program that has made no call for a while counts as waiting. */
 static void pass_time(void) {
-  bool quiet = uv_hrtime() - library.last_call >= QUIET_NS;
-  if (library.speed > 0)
+  uint64_t wall = uv_hrtime();
+  if (library.speed > 0) {
     keep_up();
-  else if (quiet && clock_jumps() && !simulated_clusapi_tell_events())
-    (void)world_run(library.cluster.world, world_now(library.cluster.world) + IDLE_STEP,
-                    something_waits, NULL);
+  } else if (listening_takes_real_time()) {
+    listeners_ask_for_time(wall);
+    catch_up_with_wall_clock();
+  } else if (wall - library.last_call >= QUIET_NS && clock_jumps() &&
+             !simulated_clusapi_tell_events()) {
+    note_hosts_clock(wall);
+    (void)world_run(library.cluster.world, library_time() + IDLE_STEP, something_waits, NULL);
+    note_hosts_clock(wall);
+  }
   if (world_refusal(library.cluster.world) != WIN32_SUCCESS)
     (void)keep();
   live_story_catch_up(library.story);
@@ -697,8 +720,15 @@ struct library_wait library_wait_begin(uint32_t milliseconds) {
 
 uint32_t library_wait_slice(struct library_wait *wait) {
   library_await_note_user();
-  wait->tried_at = library_time();
-  return clock_jumps() ? wait->milliseconds : 0;
+  if (wait->deadline == 0)
+    wait->deadline = library_time() + UINT64_C(1000) * wait->milliseconds;
+  uint64_t wall = uv_hrtime();
+  note_hosts_clock(wall);
+  if (!thread_listens())
+    return clock_jumps() ? wait->milliseconds : 0;
+  if (wait->milliseconds > 0)
+    listeners_ask_for_time(wall);
+  return 0;
 }
 
 /* Virtual: time went on as far as anything was to happen; only another thread can bring more. Real:
@@ -707,10 +737,10 @@ bool library_wait_again(const struct library_wait *wait, uint32_t *status) {
   bool for_ever = wait->milliseconds == INFINITE;
   bool waits = *status == WAIT_TIMEOUT && world_refusal(library.cluster.world) == WIN32_SUCCESS;
   bool again = waits && for_ever;
-  bool jumps = clock_jumps();
-  if (jumps && library_time() > wait->tried_at)
-    program_threads_note_jump();
-  if (!jumps && waits && !for_ever) {
+  bool listens = thread_listens(), jumps = !listens && clock_jumps();
+  if (listens && waits && !for_ever) {
+    again = library_time() < wait->deadline;
+  } else if (!jumps && waits && !for_ever) {
     uint64_t speed = library.speed > 0 ? library.speed : REAL_SPEED;
     again = (uv_hrtime() - wait->began) / 1000000 * speed / 100 < wait->milliseconds;
   }
@@ -721,8 +751,23 @@ bool library_wait_again(const struct library_wait *wait, uint32_t *status) {
   }
   if (library.story != NULL)
     library_story_end_wait();
+  library.records = world_record_count(library.cluster.world); /* waiting is no change */
   uint32_t refused = library_leave();
   if (refused != WIN32_SUCCESS)
     *status = refused;
   return false;
+}
+
+bool library_jump_to_event(HANDLE event, uint32_t milliseconds) {
+  if (library_enter() != WIN32_SUCCESS)
+    return false;
+  struct notify_port *port = clusapi_port_of_event(event);
+  if (port != NULL)
+    library_await_note_user();
+  if (port != NULL && clock_jumps() && !thread_listens()) {
+    note_hosts_clock(uv_hrtime());
+    notify_events_jump(library.cluster.world, port, milliseconds);
+  }
+  (void)commit_and_unlock();
+  return port != NULL;
 }

@@ -8,7 +8,8 @@
  * Time: WSFCSIM_CLOCK=slept (the default), virtual, real, or Nx for N times as fast as real.
  * Virtual time passes where a call waits, and WSFCSIM_CALL milliseconds (1) with every call, so
  * that a program that polls comes to an end; with slept also while the program sleeps
- * (slept_time.h).  The same calls in the same order, without sleep, see the same cluster. */
+ * (slept_time.h) or listens (port_listeners.h).  The same calls in the same order, without sleep,
+ * see the same cluster. */
 #include "sim/clusapi/clusapi_table.h"
 #include "sim/library/library_opening.h"
 #include "sim/requests/world_history.h"
@@ -74,6 +75,12 @@ uint32_t library_resume_line(struct paused_line paused);
 /* While nobody calls: time goes on for those who wait for an event.  False after library_end(). */
 bool library_idle(void);
 
+/* Without the lock: brings the hosts' clock up to date with a clock such as 20x. */
+void library_note_fast_clock(void);
+
+/* Without the lock: see WsfcsimJumpToEvent(). */
+bool library_jump_to_event(HANDLE event, uint32_t milliseconds);
+
 /* Closes the database.  If the process exits, the cluster stays in memory for the threads and
  * destructors that still run.  Otherwise the library is being unloaded, and frees it. */
 void library_end(bool process_exits);
@@ -84,7 +91,7 @@ void library_end(bool process_exits);
 struct library_wait {
   uint32_t milliseconds; /* INFINITE: for ever */
   uint64_t began;        /* on the wall clock, nanoseconds */
-  uint64_t tried_at;     /* the cluster's time before the last try */
+  uint64_t deadline;     /* in the cluster's time; 0 before the first try */
 };
 struct library_wait library_wait_begin(uint32_t milliseconds);
 uint32_t library_wait_slice(struct library_wait *wait);

@@ -212,3 +212,26 @@ uint32_t library_open_text(const char *scenario, struct library_opened *opened) 
   session_hold(opened->session); /* so that it keeps no history for undo */
   return run_scenario(opened, NULL, false, "opening", scenario);
 }
+
+void library_choice_free(struct library_choice *choice) {
+  free((char *)choice->scenario);
+  free((char *)choice->database);
+}
+
+bool library_choice_copy(const struct library_choice *choice, struct library_choice *own) {
+  const char *const from[] = {choice->scenario, choice->database};
+  char *to[2] = {NULL, NULL};
+  bool ok = true;
+  for (size_t i = 0; i < 2; i++) {
+    if (from[i] == NULL)
+      continue;
+    to[i] = malloc(strlen(from[i]) + 1);
+    ok = ok && to[i] != NULL;
+    if (to[i] != NULL)
+      strcpy(to[i], from[i]);
+  }
+  *own = (struct library_choice){.scenario = to[0], .database = to[1], .lab = choice->lab};
+  if (!ok)
+    library_choice_free(own);
+  return ok;
+}

@@ -28,6 +28,10 @@ struct library_choice {
 /* What WSFCSIM_SCENARIO and WSFCSIM_DB name. */
 struct library_choice library_choice_of_environment(void);
 
+/* Copies the texts too.  Returns false if memory runs out. */
+bool library_choice_copy(const struct library_choice *choice, struct library_choice *own);
+void library_choice_free(struct library_choice *choice);
+
 /* Returns 0, or a Win32 error after reporting the cause with library_say(). */
 uint32_t library_open(const struct library_choice *choice, struct library_opened *opened);
 

@@ -5,13 +5,14 @@
 #include "sim/library/library_gaps.h"
 #include "sim/library/library_story.h"
 #include "sim/library/notify_events.h"
-#include "sim/library/program_threads.h"
+#include "sim/remote/calling_thread.h"
 #include "sim/remote/process_forks.h"
 #include "sim/remote/remote_clusapi.h"
 #include "sim/remote/remote_connection.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/scenario/default_cluster.h"
 #include "sim/scenario/language/words.h"
+#include <errno.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <uv.h>
@@ -28,8 +29,7 @@ static void decide(void) {
   static const struct fork_handlers fork_handlers = {lock_and_unlock_client, remote_clusapi_forked};
   static struct remote_listener listener = {.say = library_tell,
                                             .warn_of_mixed_handles = library_tell_of_mixed_handles,
-                                            .note_gaps = library_gaps_of_lines,
-                                            .note_jump = program_threads_note_jump};
+                                            .note_gaps = library_gaps_of_lines};
   if (remote_is_named()) {
     if (library_story_is_wanted())
       (void)fputs("wsfcsim: " LIVE_STORY_ON_SERVER "\n", stderr);
@@ -45,6 +45,34 @@ const struct clusapi_table *library_server_table(void) {
   if (!atomic_load_explicit(&is_decided, memory_order_acquire))
     uv_once(&once, decide);
   return table;
+}
+
+bool library_server_is_used(void) {
+  return atomic_load_explicit(&is_decided, memory_order_acquire) && table != NULL;
+}
+
+/* The server counts from 0 for each client: after a fork, and when the connection was lost.  The
+ * answers of several threads can arrive in any order. */
+uint64_t library_server_lead(void) {
+  static uint64_t lead, client, lead_before_client;
+  if (!library_server_is_used())
+    return 0;
+  struct remote_answer answer;
+  int number = errno, cancel_state = DEFER_CANCEL();
+  remote_request(REQUEST_CLOCK_LEAD, 0, "", &answer);
+  remote_lock();
+  if (answer.line.ok && answer.digest != client) {
+    client = answer.digest;
+    lead_before_client = lead;
+  }
+  if (answer.line.ok && lead_before_client + answer.time > lead)
+    lead = lead_before_client + answer.time;
+  uint64_t result = lead;
+  remote_unlock();
+  remote_answer_free(&answer);
+  RESUME_CANCEL(cancel_state);
+  errno = number;
+  return result;
 }
 
 void library_server_open(const char *scenario, const char *database, const char *clock,

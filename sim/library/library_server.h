@@ -7,6 +7,11 @@
 /* Returns NULL if the process has a cluster of its own. */
 const struct clusapi_table *library_server_table(void);
 
+/* These two leave WSFCSIM_SERVER unread before the first call.  The lead is that of hosts_clock.h;
+ * it stays as it is while the server does not answer. */
+bool library_server_is_used(void);
+uint64_t library_server_lead(void);
+
 /* WsfcsimOpen(): replaces the cluster for all clients. */
 void library_server_open(const char *scenario, const char *database, const char *clock,
                          struct remote_answer *answer);

@@ -2,6 +2,7 @@
 #include "sim/clusapi/simulated_clusapi.h"
 #include "sim/library/library_cluster.h"
 #include <signal.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <uv.h>
 #ifdef __linux__
@@ -17,7 +18,7 @@ enum { PUMP_MS = 2 };
 
 static struct {
   uv_thread_t thread;
-  bool runs;
+  atomic_bool runs;
 } pump;
 
 /* --- events --- */
@@ -88,6 +89,25 @@ static void stay_loaded(void) {}
 #endif
 
 /* --- time --- */
+
+struct event_wait {
+  struct notify_port *port;
+  bool for_ever;
+};
+
+static bool ends_event_wait(const struct world *world, void *context) {
+  const struct event_wait *wait = context;
+  struct notify_indication indication;
+  return notify_port_next(wait->port, world, &indication) ||
+         (wait->for_ever && world_is_idle(world));
+}
+
+void notify_events_jump(struct world *world, struct notify_port *port, uint32_t milliseconds) {
+  struct event_wait wait = {port, milliseconds == INFINITE};
+  uint64_t deadline = world_now(world) + UINT64_C(1000) * milliseconds;
+  (void)world_run(world, wait.for_ever || deadline > WORLD_TIME_MAX ? WORLD_TIME_MAX : deadline,
+                  ends_event_wait, &wait);
+}
 
 static void let_time_pass(void *nothing) {
   (void)nothing;

@@ -4,7 +4,6 @@
 #include "sim/library/library_cluster.h"
 #include "sim/library/library_gaps.h"
 #include "sim/library/library_server.h"
-#include "sim/library/program_threads.h"
 #include "sim/remote/calling_thread.h"
 #include "sim/scenario/language/words.h"
 
@@ -47,7 +46,6 @@ uint32_t program_line_run(const char *line, const struct line_watcher *watcher,
     status = run_in_process(line, watcher, answer);
     RESUME_CANCEL(cancel_state);
   }
-  program_threads_note_call();
   library_gaps_of_lines(text_get(&answer->line.typed.gaps));
   if ((answer->flags & ANSWER_NO_WITNESS) != 0)
     library_tell(QUORUM_WITHOUT_WITNESS);

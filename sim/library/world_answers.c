@@ -147,6 +147,7 @@ BOOL WINAPI WsfcsimIsAttached(void) {
 
 void WINAPI WsfcsimDriveClock(BOOL drives) {
   remote_clusapi_drive(drives != 0);
+  (void)library_server_lead(); /* the request tells a server, where a wait may have begun */
 }
 
 /* Only for the PowerShell modules. */

@@ -106,8 +106,14 @@ void WINAPI WsfcsimFree(char *answer);
  * "loads", a number that changes whenever any client has loaded another scenario or lab. */
 BOOL WINAPI WsfcsimIsAttached(void);
 
-/* While set, this thread's waits on a notification port make a server's clock jump, whoever started
- * the work that it waits for.  It has no effect without a server. */
+/* The hosts' clock in milliseconds, like GetTickCount64(): it runs with the wall clock, and jumps
+ * with the cluster (docs/testing/time.md).  It never goes back.  Reading it opens no cluster and
+ * takes no simulated time. */
+ULONGLONG WINAPI WsfcsimTickCount(void);
+
+/* While set, waits for notifications make the clock jump in every thread of the program, whichever
+ * thread made the latest change.  With a server, the calling thread's waits also jump for the work
+ * of other clients. */
 void WINAPI WsfcsimDriveClock(BOOL drives);
 
 /* For Test-Cluster: writes an HTML report with this body, unless the path holds a file of another

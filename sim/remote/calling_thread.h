@@ -3,6 +3,7 @@
 /* The thread of the program that calls the library.  The program may end it with pthread_cancel(),
  * which must leave no lock held and nothing half done.  Windows cancels no threads. */
 #include <stdbool.h>
+#include <stdint.h>
 #ifndef _WIN32
 #include <pthread.h>
 #endif
@@ -14,6 +15,9 @@
 #else
 #define CALLING_THREAD_IS_ALONE false
 #endif
+
+/* Threads are numbered from 1, in the order in which they first ask. */
+uint32_t calling_thread_number(void);
 
 /* Whether another thread called this function last.  It is false the first time. */
 bool calling_thread_has_changed(void);

@@ -20,11 +20,13 @@
 
 static const struct remote_listener *listener;
 static _Thread_local bool thread_drives;
+static atomic_bool all_threads_drive;
 
 struct call {
   struct remote_function function;
   const union remote_value *values;
-  uint64_t lease; /* of its handles; 0 if it has none */
+  uint64_t lease;        /* of its handles; 0 if it has none */
+  uint32_t milliseconds; /* for REQUEST_JUMPS_TO_EVENT */
   struct remote_outcome outcome;
   struct text gaps;
 };
@@ -82,6 +84,8 @@ static bool put_request(struct call *call, uint32_t flags, struct text *request)
   bool fits = caller_put_arguments(request, &call->function, call->values, &handles);
   remote_unlock();
   frame_put_u64(request, call->lease);
+  if ((flags & REQUEST_JUMPS_TO_EVENT) == REQUEST_JUMPS_TO_EVENT)
+    frame_put_u32(request, call->milliseconds);
   frame_end(request);
   return fits;
 }
@@ -163,12 +167,10 @@ static bool is_repeated_note(const char *lines) {
 static uint64_t forward(enum remote_function_id id, const union remote_value *values) {
   struct call call = {.function = remote_function(id), .values = values};
   exchange(&call,
-           (thread_drives ? REQUEST_DRIVES : 0) |
+           remote_clusapi_thread_flags() |
                (closes(&call) ? remote_clusapi_modules_flag() : remote_clusapi_user_flags()) |
                (has_several_callers() ? REQUEST_BESIDE_THREADS : 0));
   update_first_handle(&call);
-  if ((call.outcome.flags & ANSWER_JUMPED) != 0 && listener->note_jump != NULL)
-    listener->note_jump();
   if ((call.outcome.flags & ANSWER_MIXED_HANDLES) != 0 && listener->warn_of_mixed_handles != NULL)
     listener->warn_of_mixed_handles(call.function.name);
   if ((call.outcome.flags & ANSWER_NO_WITNESS) != 0)
@@ -207,6 +209,27 @@ static bool wait_for_notification(HCHANGE port) {
   return call.outcome.status == WIN32_SUCCESS && call.outcome.result == WIN32_SUCCESS;
 }
 
+bool remote_clusapi_jump_to_event(HANDLE event, DWORD milliseconds) {
+  remote_lock();
+  const union remote_value values[] = {{.pointer = remote_handle_of_event(event)},
+                                       {.pointer = NULL}};
+  remote_unlock();
+  if (values[0].pointer == NULL)
+    return false;
+  struct call call = {.function = remote_function(REMOTE_GetNotifyEventHandle),
+                      .values = values,
+                      .milliseconds = milliseconds};
+  exchange(&call, REQUEST_JUMPS_TO_EVENT | remote_clusapi_thread_flags());
+  if (call.outcome.status == WIN32_SUCCESS && call.outcome.result == WIN32_SUCCESS) {
+    call.outcome.flags = ANSWER_PORT_PENDING; /* the event's own thread may not have heard yet */
+    update_first_handle(&call);
+  }
+  if (call.gaps.used > 0 && listener->note_gaps != NULL)
+    listener->note_gaps(text_get(&call.gaps));
+  text_free(&call.gaps);
+  return true;
+}
+
 /* The server only checks the port; the event belongs to this process. */
 static DWORD WINAPI get_notify_event(HCHANGE port, HANDLE *target) {
   DWORD status = forward_GetNotifyEventHandle(port, NULL);
@@ -237,6 +260,16 @@ const struct clusapi_table *remote_clusapi_table(const struct remote_listener *g
 
 void remote_clusapi_drive(bool drives) {
   thread_drives = drives;
+  all_threads_drive = drives;
+}
+
+bool remote_clusapi_drives(void) {
+  return thread_drives || all_threads_drive;
+}
+
+uint32_t remote_clusapi_thread_flags(void) {
+  return calling_thread_number() << REQUEST_THREAD_SHIFT | (thread_drives ? REQUEST_DRIVES : 0U) |
+         (all_threads_drive ? REQUEST_ALL_THREADS_DRIVE : 0U);
 }
 
 static _Thread_local bool acts_for_modules;

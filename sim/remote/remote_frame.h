@@ -34,6 +34,7 @@ enum remote_request {
   REQUEST_HOST,          /* flags, a host's name; output: remote_host.h */
   REQUEST_HOST_STOP,  /* flags, "GENERATION BOOTED_AT NAME"; the answer comes when that has ended */
   REQUEST_HOST_NAMES, /* flags, an empty text; output: a string for each host */
+  REQUEST_CLOCK_LEAD, /* flags, an empty text; see server_tell_lead() */
   REQUEST_KIND_END
 };
 
@@ -52,16 +53,22 @@ enum {
   /* The line is sent again, so that it prints why a file could not be written.  It is preceded by
    * a reason and a tab for each file (an empty reason if it was written), and a line end. */
   REQUEST_FILE_ERRORS = 32,
-  REQUEST_JUMPS = 64,            /* `advance` and `await` make any clock jump */
-  REQUEST_PROGRAM = 128,         /* a lab answers as it does in libclusapi without a server */
-  REQUEST_WATCHED = 256,         /* see FRAME_PROGRESS */
-  REQUEST_HOSTS_FOLLOW = 512,    /* see scenario_host.hosts_follow */
-  REQUEST_BESIDE_THREADS = 1024, /* more than one thread of the client has made calls */
-  REQUEST_OF_MODULES = 2048,     /* see remote_clusapi_act_for_modules() */
-  REQUEST_OTHER_THREAD = 4096,   /* see remote_clusapi_user_flags() */
-  REQUEST_WATCHES_SLEEP = 8192,  /* REQUEST_WATCHED also applies to `advance` */
-  REQUEST_OF_JOB = 16384,        /* see WATCH_JOB */
+  REQUEST_JUMPS = 64,                /* `advance` and `await` make any clock jump; also see below */
+  REQUEST_PROGRAM = 128,             /* a lab answers as it does in libclusapi without a server */
+  REQUEST_WATCHED = 256,             /* see FRAME_PROGRESS */
+  REQUEST_HOSTS_FOLLOW = 512,        /* see scenario_host.hosts_follow */
+  REQUEST_BESIDE_THREADS = 1024,     /* more than one thread of the client has made calls */
+  REQUEST_OF_MODULES = 2048,         /* see remote_clusapi_act_for_modules() */
+  REQUEST_OTHER_THREAD = 4096,       /* see remote_clusapi_user_flags() */
+  REQUEST_WATCHES_SLEEP = 8192,      /* REQUEST_WATCHED also applies to `advance` */
+  REQUEST_OF_JOB = 16384,            /* see WATCH_JOB */
+  REQUEST_ALL_THREADS_DRIVE = 32768, /* see remote_clusapi_drive() */
+  REQUEST_THREAD_SHIFT = 16, /* the remaining bits are the low ones of calling_thread_number() */
 };
+
+/* A call with both flags is followed by a time-out in milliseconds.  It peeks only for as long as
+ * it makes the clock jump. */
+enum { REQUEST_JUMPS_TO_EVENT = REQUEST_PEEKS | REQUEST_JUMPS };
 
 /* Flags of an answer. */
 enum {
@@ -69,8 +76,7 @@ enum {
   ANSWER_PORT_PENDING = 2,  /* it is a port in which a notification waits */
   ANSWER_MIXED_HANDLES = 4,
   ANSWER_NO_WITNESS = 8,
-  ANSWER_GAPS = 32,   /* lines of gap_record.h come before the outputs of the call */
-  ANSWER_JUMPED = 64, /* the call's wait has made the clock jump, without REQUEST_DRIVES */
+  ANSWER_GAPS = 32, /* lines of gap_record.h come before the outputs of the call */
 };
 
 /* Writing marks the text as failed if memory runs out. */

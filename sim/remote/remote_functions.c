@@ -3,7 +3,7 @@
 #include <string.h>
 
 /* Increase this with every change of the frames. */
-enum { FRAMES_VERSION = 7 };
+enum { FRAMES_VERSION = 8 };
 
 #define SHAPE(name, effect, letters) enum { SHAPE_COUNT_##name = sizeof(letters) - 1 };
 #include "sim/remote/call_shapes.def"

@@ -1,4 +1,5 @@
 #include "sim/remote/remote_handles.h"
+#include "sim/remote/port_event.h"
 #include "sim/text/growing_array.h"
 #include <stdbool.h>
 #include <stdlib.h>
@@ -23,6 +24,10 @@ static bool grow(void) {
   return true;
 }
 
+static void *handle_of_slot(uint32_t index) {
+  return (void *)(uintptr_t)(slots[index].generation << SLOT_BITS | (index + 1));
+}
+
 void *remote_handle_open(uint32_t number, uint64_t lease) {
   uint32_t index = first_free, generation = 1;
   if (index != UINT32_MAX) {
@@ -34,7 +39,14 @@ void *remote_handle_open(uint32_t number, uint64_t lease) {
     return NULL;
   }
   slots[index] = (struct remote_handle){.number = number, .lease = lease, .generation = generation};
-  return (void *)(uintptr_t)(generation << SLOT_BITS | (index + 1));
+  return handle_of_slot(index);
+}
+
+void *remote_handle_of_event(const void *event) {
+  for (uint32_t i = 0; i < slot_count; i++)
+    if (slots[i].event != NULL && port_event_handle(slots[i].event) == event)
+      return handle_of_slot(i);
+  return NULL;
 }
 
 struct remote_handle *remote_handle_find(const void *handle) {

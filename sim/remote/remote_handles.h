@@ -19,6 +19,9 @@ void *remote_handle_open(uint32_t number, uint64_t lease);
 /* Returns NULL unless the handle is open.  The result is valid until the next one is opened. */
 struct remote_handle *remote_handle_find(const void *handle);
 
+/* Returns the port whose event has this handle, or NULL. */
+void *remote_handle_of_event(const void *event);
+
 /* Returns memory that is freed when the handle is closed, or NULL. */
 void *remote_handle_allocate(struct remote_handle *handle, size_t size);
 void remote_handle_close(struct remote_handle *handle);

@@ -1,6 +1,7 @@
 #include "sim/remote/remote_lines.h"
 #include "model/state/status.h"
 #include "sim/labs/lab_description.h"
+#include "sim/remote/remote_clusapi.h"
 #include "sim/remote/remote_connection.h"
 #include "sim/scenario/cmdlets/cluster/cluster_log_output.h"
 #include "sim/scenario/language/gap_record.h"
@@ -52,7 +53,8 @@ static void exchange_line(enum remote_request kind, uint32_t flags, const char *
   *answer = (struct remote_answer){0};
   frame_begin(&request);
   frame_put_u32(&request, kind);
-  frame_put_u32(&request, flags | REQUEST_TAKES_FILES | flags_of_watcher(watcher));
+  frame_put_u32(&request, flags | REQUEST_TAKES_FILES | flags_of_watcher(watcher) |
+                              remote_clusapi_thread_flags());
   frame_put_string(&request, text);
   frame_end(&request);
   uint32_t status = remote_exchange(&request, kind != REQUEST_LINE, watcher, &reply, error);

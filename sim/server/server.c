@@ -119,8 +119,10 @@ struct server_client *server_client_open(struct server *server,
     client = malloc(sizeof *client);
     if (client == NULL)
       return NULL;
-    *client = (struct server_client){
-        .next = server->clients, .number = ++server->client_count, .lease = server->next_lease++};
+    *client = (struct server_client){.next = server->clients,
+                                     .number = ++server->client_count,
+                                     .lease = server->next_lease++,
+                                     .first_lead = server->lead};
     memcpy(client->id, id, sizeof client->id);
     client->handles.node = server_dll_node_of(server, id);
     client->handles.has_node = client->handles.node != CLUSTER_NONE;
@@ -268,6 +270,11 @@ void server_request(struct server *server, struct server_client *client, enum re
                     uint32_t flags, const char *text, struct server_receiver *receiver) {
   struct remote_answer answer = {.line.ok = true};
   assert(receiver->wait == NULL);
+  if (kind == REQUEST_CLOCK_LEAD) { /* neither a rehearsal nor a lab counts it as a request */
+    server_note_drive(server, client, flags);
+    server_tell_lead(server, client, receiver);
+    return;
+  }
   receiver->reports_gaps = (flags & REQUEST_PROGRAM) != 0;
   receiver->judges_gaps = (flags & REQUEST_SCRIPT) != 0;
   server_tell_owner(server, client, kind == REQUEST_LINE ? text : "");

@@ -21,7 +21,7 @@ struct server_call {
   struct server_wait wait;
   struct callee_call arguments;
   uint32_t flags;
-  uint64_t drives_since; /* when its wait began to make the clock jump, or NEVER */
+  uint32_t milliseconds; /* of REQUEST_JUMPS_TO_EVENT */
   union remote_value result;
   struct remote_outcome outcome;
   struct dll_control control;
@@ -32,6 +32,10 @@ struct server_call {
 static bool peeks(const struct server_call *call) {
   return call->arguments.function.id == REMOTE_GetNotifyEventHandle &&
          (call->flags & REQUEST_PEEKS) != 0;
+}
+
+static bool jumps_to_event(const struct server_call *call) {
+  return peeks(call) && (call->flags & REQUEST_JUMPS) != 0;
 }
 
 static bool can_wait(const struct server_call *call) {
@@ -71,6 +75,10 @@ static bool attempt(struct server *server, struct server_wait *wait) {
       .flags = simulated_clusapi_mixed_handles() ? ANSWER_MIXED_HANDLES : 0};
   handles->on_control = NULL;
   gap_lines_of_differences(server->world, &call->gaps);
+  /* In a rehearsal, the event's own thread drives. */
+  if (jumps_to_event(call) && (!server->clock.jumps || server->options.jump_limit != NULL ||
+                               !server_wait_drives(server, wait)))
+    return true;
   if ((can_wait(call) && call->result.number == WAIT_TIMEOUT) ||
       call->control.state == CONTROL_QUEUED)
     return false;
@@ -111,8 +119,6 @@ static void answer(struct server *server, struct server_call *call, uint32_t sta
     call->outcome = (struct remote_outcome){.status = status};
   call->outcome.lease = call->wait.client->lease;
   call->outcome.flags |= server_warnings(server);
-  if (call->drives_since < world_now(server->world))
-    call->outcome.flags |= ANSWER_JUMPED;
   if (status == WIN32_SUCCESS && call->gaps.used > 0)
     call->outcome.flags |= ANSWER_GAPS;
   frame_begin(&frame);
@@ -137,14 +143,21 @@ static void end_wait(struct server *server, struct server_wait *wait, enum wait_
            end == WAIT_CLUSTER_GONE ? WIN32_RPC_S_SERVER_UNAVAILABLE : WIN32_SUCCESS);
 }
 
+static uint64_t deadline_after(const struct server *server, uint64_t milliseconds) {
+  uint64_t deadline = world_now(server->world) + 1000 * milliseconds;
+  return milliseconds == INFINITE ? NEVER : deadline < WORLD_TIME_MAX ? deadline : WORLD_TIME_MAX;
+}
+
 /* Takes the time-out from the arguments, where it is the last, and returns the deadline. */
 static uint64_t take_deadline(const struct server *server, struct server_call *call) {
+  if (jumps_to_event(call))
+    return deadline_after(server, call->milliseconds);
   if (call->arguments.function.result != RESULT_WAIT)
     return NEVER;
   union remote_value *last = &call->arguments.values[strlen(call->arguments.function.shapes) - 1];
-  uint64_t milliseconds = last->number, deadline = world_now(server->world) + 1000 * milliseconds;
+  uint64_t milliseconds = last->number;
   last->number = 0;
-  return milliseconds == INFINITE ? NEVER : deadline < WORLD_TIME_MAX ? deadline : WORLD_TIME_MAX;
+  return deadline_after(server, milliseconds);
 }
 
 /* Whether a control code changes something is known only afterwards, from the world's records. */
@@ -175,7 +188,7 @@ static bool attempt_and_record(struct server *server, struct server_call *call,
                                                  .text = record.bytes,
                                                  .size = record.used,
                                                  .value = status});
-    server_note_change(server, client);
+    server_note_change(server, &call->wait);
     server_settle(server, true);
   } else if (function->id == REMOTE_ClusterRegCloseBatch ||
              function->id == REMOTE_ClusterRegCloseBatchEx) {
@@ -230,16 +243,14 @@ static void run_call(struct server *server, struct server_call *call, const void
     wait_for_dll(server, call, arguments, size);
   if (!answered && call->wait.deadline > world_now(server->world)) {
     server_park(server, &call->wait);
-    if (server->clock.jumps && call->wait.drive == DRIVES_AFTER_OWN_CHANGE &&
-        server_wait_drives(server, &call->wait))
-      call->drives_since = world_now(server->world);
     return;
   }
   /* A watcher that works through queued notifications keeps the clock waiting for it. */
-  if (answered && can_wait(call) && client->held_until > server_wall_time(server))
+  if (answered && can_wait(call) && !jumps_to_event(call) &&
+      client->held_until > server_wall_time(server))
     server_hold_clock(server, client);
   if (server->clock.speed == 0 && server->clock.jumps && !client->handles.has_node &&
-      server->required_waits <= 1 && may_be_polling(server, client))
+      server->required_waits <= 1 && !jumps_to_event(call) && may_be_polling(server, client))
     server_let_pass(server, CALL_COST);
   answer(server, call, WIN32_SUCCESS);
 }
@@ -255,21 +266,25 @@ bool server_call(struct server *server, struct server_client *client, struct fra
   (void)callee_get_arguments(request, (enum remote_function_id)id, &call->arguments);
   size_t size = (size_t)(request->at - arguments);
   uint64_t lease = frame_get_u64(request);
+  call->flags = flags;
+  if (jumps_to_event(call))
+    call->milliseconds = frame_get_u32(request);
   if (!frame_is_consumed(request)) {
     discard(call);
     return false;
   }
-  call->flags = flags;
-  call->drives_since = NEVER;
   call->wait = (struct server_wait){
       .client = client,
       .receiver = receiver,
       .blocks_client = (flags & (REQUEST_BESIDE_THREADS | REQUEST_PEEKS)) == 0,
       .drive = (flags & REQUEST_DRIVES) != 0 ? DRIVES_ALWAYS : DRIVES_AFTER_OWN_CHANGE,
+      .thread = flags >> REQUEST_THREAD_SHIFT,
+      .follows_steps = jumps_to_event(call),
       .is_met = attempt,
       .end = end_wait};
   call->control = (struct dll_control){.server = server, .wait = &call->wait};
-  server_tell_owner(server, client, "");
+  if (!jumps_to_event(call))
+    server_tell_owner(server, client, "");
   if (!remote_result_closes(call->arguments.function.result))
     server_note_user(server, client, flags);
   if ((flags & REQUEST_OF_MODULES) == 0)

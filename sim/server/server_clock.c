@@ -1,7 +1,9 @@
 /* The one clock of a server: it follows the wall clock, or jumps while a wait drives it. */
 #include "sim/labs/lab_attempt.h"
+#include "sim/remote/remote_clusapi.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/server/dll_state.h"
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -64,6 +66,8 @@ static bool has_driving_wait(const struct server *server) {
 /* A lab may have a deadline, which must not come closer while the trainee reads the task. */
 static uint64_t wanted_speed(const struct server *server) {
   const struct server_clock *clock = &server->clock;
+  if (clock->jumps && clock->speed == 0 && server->plan.has_listener)
+    return 1; /* or a program that waits for its own listener would never end */
   bool is_busy = clock->busy_speed > 0 &&
                  (has_driving_wait(server) ||
                   (server->has_acted && (world_next_reaction(server->world) != NEVER ||
@@ -119,13 +123,14 @@ static void update_plan(struct server *server) {
   if (server->plan.is_current)
     return;
   server->plan.is_current = true;
-  server->plan.has_driver = false;
+  server->plan.has_driver = server->plan.has_listener = false;
   server->plan.deadline = server->plan.wall_deadline = NEVER;
   size_t waits = 0;
   for (const struct server_wait *wait = server->waits; wait != NULL; wait = wait->next) {
     waits += !wait->is_job;
     server->plan.deadline = least(server->plan.deadline, wait->deadline);
     server->plan.has_driver = server->plan.has_driver || wait_makes_jump(server, wait);
+    server->plan.has_listener = server->plan.has_listener || server_wait_listens(server, wait);
   }
   if (waits < server->required_waits)
     server->plan.has_driver = false;
@@ -189,9 +194,10 @@ static bool move(struct server *server, uint64_t limit) {
 }
 
 void server_let_pass(struct server *server, uint64_t duration) {
-  uint64_t limit = least(world_now(server->world) + duration, WORLD_TIME_MAX);
+  uint64_t began = world_now(server->world), limit = least(began + duration, WORLD_TIME_MAX);
   while (move(server, limit))
     continue;
+  server->lead += world_now(server->world) - began;
 }
 
 void server_advance(struct server *server, uint64_t duration) {
@@ -288,18 +294,44 @@ bool server_run_near(struct server *server, struct journal_entry *entry) {
   return true;
 }
 
+/* `passed` is simulated time that has followed the wall clock.  The program of a rehearsal has a
+ * fast clock of its own. */
+static void count_followed_time(struct server *server, uint64_t passed, bool for_listener) {
+  if (server->real_time_speed == 0 && server->speed > 1)
+    server->lead += passed - passed / server->speed;
+  if (!for_listener || server->listened >= SLOW_WAIT_TIME)
+    return;
+  server->listened += passed;
+  if (server->listened >= SLOW_WAIT_TIME)
+    (void)fputs("wsfcsim: " SLOW_WAIT_NOTE "\n", stderr);
+}
+
 /* Returns false if the slice was too short to catch up. */
 static bool follow(struct server *server, uint64_t wall) {
   uint64_t target =
       least(server->anchor_time + (wall - server->anchor_wall) * server->speed, WORLD_TIME_MAX);
-  while (server->speed > 0 && move(server, target))
-    if (server_wall_time(server) - wall >= WORK_SLICE)
-      return false;
-  return true;
+  if (server->speed == 0)
+    return true;
+  uint64_t began = world_now(server->world);
+  bool for_listener = server->clock.jumps && server->plan.has_listener, has_time = true;
+  while (has_time && move(server, target))
+    has_time = server_wall_time(server) - wall < WORK_SLICE;
+  count_followed_time(server, world_now(server->world) - began, for_listener);
+  return has_time;
 }
 
 void server_follow_wall_clock(struct server *server) {
   (void)follow(server, server_wall_time(server));
+}
+
+void server_tell_lead(struct server *server, const struct server_client *client,
+                      struct server_receiver *receiver) {
+  server_follow_wall_clock(server);
+  struct remote_answer answer = {.line.ok = true,
+                                 .time = server->lead - client->first_lead,
+                                 .digest = server->options.first_lease + client->number};
+  receiver->on_answer(receiver->context, &answer);
+  remote_answer_free(&answer);
 }
 
 /* Only calls and `await` time out in this way, and neither changes the cluster when it ends. */
@@ -325,7 +357,9 @@ static bool jump(struct server *server, uint64_t began) {
       return true;
     const struct server_options *options = &server->options;
     uint64_t limit = options->jump_limit != NULL ? options->jump_limit(options->context) : NEVER;
+    uint64_t before = world_now(server->world);
     bool moved = move(server, least(limit, WORLD_TIME_MAX));
+    server->lead += world_now(server->world) - before;
     server_anchor_clock(server);
     if (!moved)
       return true;
@@ -344,6 +378,8 @@ static uint64_t next_work(struct server *server) {
   time = least(time, lab_attempt_next_due(server_attempt(server)));
   if (server->plan.has_driver)
     wall = least(wall, server->plan.held_until);
+  if (server->plan.has_listener && server->clock.jumps && server->listened < SLOW_WAIT_TIME)
+    wall = least(wall, server_wall_time(server) + SLOW_WAIT_TIME - server->listened);
   if (speed > 0 && time <= WORLD_TIME_MAX)
     wall = least(wall, server->anchor_wall + (time - server->anchor_time + speed - 1) / speed);
   return wall;
@@ -356,9 +392,9 @@ uint64_t server_run(struct server *server) {
   uint64_t began = server_wall_time(server);
   bool done = follow(server, began) && jump(server, began);
   done = !server_dlls_run(server) && done;
+  update_plan(server);
   if (server->speed != wanted_speed(server))
     server_anchor_clock(server);
-  update_plan(server);
   if (server->plan.wall_deadline <= began)
     time_out_by_wall_clock(server, began);
   (void)server_keep(server);

@@ -159,7 +159,7 @@ static void resume(struct server *server, struct server_wait *wait, enum wait_en
   bool waits = line_thread_resume(line->thread);
   server->uncommitted = true;
   if (line->effect == LINE_CHANGES)
-    server_note_change(server, wait->client);
+    server_note_change(server, wait);
   if (waits)
     server_park(server, wait);
   else
@@ -264,6 +264,7 @@ void server_line(struct server *server, struct server_client *client, uint32_t f
                            .only_waits = line->effect != LINE_CHANGES,
                            .jumps = (flags & REQUEST_JUMPS) != 0 && line->effect != LINE_CHANGES,
                            .drive = awaits_others ? DRIVES_UNLESS_IDLE : DRIVES_ALWAYS,
+                           .thread = flags >> REQUEST_THREAD_SHIFT,
                            .entry = entry,
                            .is_met = is_met,
                            .end = resume};
@@ -275,7 +276,7 @@ void server_line(struct server *server, struct server_client *client, uint32_t f
   bool changed = start_or_take_back(server, line, &waits);
   record(server, line, changed, waits);
   if (changed)
-    server_note_change(server, client);
+    server_note_change(server, &line->wait);
   if (waits)
     server_park(server, &line->wait);
   else

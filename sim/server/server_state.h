@@ -23,6 +23,9 @@ struct server_client {
   uint64_t lease;
   bool is_user;              /* see server_note_user() */
   uint64_t changed_in;       /* the busy period in which it last changed the cluster */
+  uint32_t changer;          /* the thread that did so */
+  bool all_threads_drive;    /* see remote_clusapi_drive() */
+  uint64_t first_lead;       /* the server's lead when the client came */
   uint64_t held_until;       /* wall time until which the clock does not jump, since it was woken */
   struct transcript script;  /* its lines with REQUEST_SCRIPT, for the checks of labs */
   size_t lines_without_task; /* see scenario_host.h */
@@ -48,7 +51,8 @@ struct server_wait {
   bool is_reported;     /* that client has not replied to the last report yet */
   struct others_turn *turn; /* of an `await` that gives other clients one; else NULL */
   enum wait_drive drive;
-  uint64_t deadline;      /* simulated time, or NEVER */
+  uint32_t thread;   /* of its client; 0 for the one that keeps an event of a port up to date */
+  uint64_t deadline; /* simulated time, or NEVER */
   uint64_t wall_deadline; /* counts while the clock stands and the wait does not drive it */
   uint64_t entry;         /* of a line, its number in the journal */
   bool (*is_met)(struct server *server, struct server_wait *wait);
@@ -104,10 +108,12 @@ struct server {
   struct server_clock clock;
   uint64_t anchor_wall, anchor_time; /* from these it follows the wall clock */
   uint64_t speed;                    /* at which it does so now */
-  uint64_t steps;                    /* since the cluster was replaced */
-  struct server_wait *waits;         /* in their order of arrival */
-  uint64_t notices_seen;             /* by the waiting calls */
-  uint64_t busy_period;              /* from 1; it ends when the cluster is quiet */
+  uint64_t lead;     /* how much more simulated time has passed than real time accounts for */
+  uint64_t listened; /* real time for which it has followed a busy cluster for a listener */
+  uint64_t steps;    /* since the cluster was replaced */
+  struct server_wait *waits; /* in their order of arrival */
+  uint64_t notices_seen;     /* by the waiting calls */
+  uint64_t busy_period;      /* from 1; it ends when the cluster is quiet */
   bool period_has_change;
   bool has_acted; /* a client has, since the cluster was replaced */
   uint32_t busy_group;
@@ -116,7 +122,8 @@ struct server {
   struct {
     bool is_current; /* else the rest must be derived from the waits again */
     bool has_driver;
-    bool gives_turn; /* an `await` holds the clock for other clients */
+    bool has_listener; /* see server_wait_listens() */
+    bool gives_turn;   /* an `await` holds the clock for other clients */
     uint64_t deadline, wall_deadline, held_until;
   } plan;
 
@@ -160,12 +167,16 @@ void server_settle(struct server *server, bool changed);
 
 /* Tries the waiting calls of one client again, or with NULL those of all. */
 void server_retry_calls(struct server *server, const struct server_client *client);
-void server_note_change(struct server *server, struct server_client *client);
+void server_note_change(struct server *server, const struct server_wait *wait);
 
 /* Call this for each call or line, unless it only closes a handle.  `flags` are the request's. */
 void server_note_user(struct server *server, struct server_client *client, uint32_t flags);
+void server_note_drive(struct server *server, struct server_client *client, uint32_t flags);
 bool server_has_own_change(const struct server *server, const struct server_client *client);
 bool server_wait_drives(const struct server *server, const struct server_wait *wait);
+
+/* Whether a wait would drive, if its own thread had made its client's latest change. */
+bool server_wait_listens(const struct server *server, const struct server_wait *wait);
 void server_report_progress(struct server *server, struct server_wait *wait);
 void server_hold_clock(struct server *server, struct server_client *client);
 
@@ -176,6 +187,11 @@ uint64_t server_wall_time(const struct server *server);
 /* The clock follows the wall clock from here on. */
 void server_anchor_clock(struct server *server);
 void server_follow_wall_clock(struct server *server);
+
+/* Answers REQUEST_CLOCK_LEAD.  `time` is the lead since the client came.  `digest` identifies that
+ * client and this server, so that a program can tell when the count has begun again. */
+void server_tell_lead(struct server *server, const struct server_client *client,
+                      struct server_receiver *receiver);
 void server_step(struct server *server);
 bool server_time_passes(struct server *server);
 void server_let_pass(struct server *server, uint64_t duration);

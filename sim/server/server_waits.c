@@ -91,8 +91,9 @@ void server_wait_on(struct server *server, struct server_receiver *receiver) {
 
 /* --- who drives --- */
 
-void server_note_change(struct server *server, struct server_client *client) {
-  client->changed_in = server->busy_period;
+void server_note_change(struct server *server, const struct server_wait *wait) {
+  wait->client->changed_in = server->busy_period;
+  wait->client->changer = wait->thread;
   server->period_has_change = server->has_acted = true;
   server->uncommitted = true;
 }
@@ -105,6 +106,13 @@ static bool has_other_user(const struct server *server, const struct server_clie
   return other != NULL;
 }
 
+void server_note_drive(struct server *server, struct server_client *client, uint32_t flags) {
+  bool all_threads_drive = (flags & REQUEST_ALL_THREADS_DRIVE) != 0;
+  server->plan.is_current =
+      server->plan.is_current && client->all_threads_drive == all_threads_drive;
+  client->all_threads_drive = all_threads_drive;
+}
+
 void server_note_user(struct server *server, struct server_client *client, uint32_t flags) {
   if ((flags & (REQUEST_OF_MODULES | REQUEST_PEEKS)) != 0)
     return;
@@ -114,6 +122,7 @@ void server_note_user(struct server *server, struct server_client *client, uint3
   shared_cluster_note_user(&server->shared, client->number != server->last_user ||
                                                 (flags & REQUEST_OTHER_THREAD) != 0);
   server->plan.is_current = server->plan.is_current && server->shared.users == before;
+  server_note_drive(server, client, flags);
   server->last_user = client->number;
   client->is_user = true;
 }
@@ -142,8 +151,16 @@ bool server_has_wait(const struct server *server) {
   return wait != NULL;
 }
 
+/* A rehearsal has its own rules for threads. */
+bool server_wait_listens(const struct server *server, const struct server_wait *wait) {
+  const struct server_client *client = wait->client;
+  return wait->drive == DRIVES_AFTER_OWN_CHANGE && wait->thread != client->changer &&
+         server_has_own_change(server, client) && !client->all_threads_drive &&
+         server->options.jump_limit == NULL;
+}
+
 bool server_wait_drives(const struct server *server, const struct server_wait *wait) {
-  if (wait->drive == DRIVES_NEVER)
+  if (wait->drive == DRIVES_NEVER || server_wait_listens(server, wait))
     return false;
   if (is_endless(server, wait))
     return true;

@@ -59,10 +59,28 @@ static SYSTEMTIME of_date(const struct tm *date, int64_t units) {
                       .wMilliseconds = (WORD)(units % UNITS_A_SECOND / 10000)};
 }
 
-void WINAPI GetSystemTimeAsFileTime(LPFILETIME time) {
+/* Of libclusapi.so: the microseconds by which the hosts' clock is ahead of the real one. */
+ULONGLONG WINAPI WsfcsimClockLead(void);
+
+static int64_t units_on_hosts(clockid_t clock) {
+  int64_t lead = (int64_t)WsfcsimClockLead();
   struct timespec now;
-  clock_gettime(CLOCK_REALTIME, &now);
-  *time = of_units((now.tv_sec + SECONDS_TO_1970) * UNITS_A_SECOND + now.tv_nsec / 100);
+  clock_gettime(clock, &now);
+  return now.tv_sec * UNITS_A_SECOND + now.tv_nsec / 100 + lead * 10;
+}
+
+BOOL WINAPI QueryPerformanceCounter(LARGE_INTEGER *count) {
+  count->QuadPart = units_on_hosts(CLOCK_MONOTONIC);
+  return TRUE;
+}
+
+BOOL WINAPI QueryPerformanceFrequency(LARGE_INTEGER *frequency) {
+  frequency->QuadPart = UNITS_A_SECOND;
+  return TRUE;
+}
+
+void WINAPI GetSystemTimeAsFileTime(LPFILETIME time) {
+  *time = of_units(SECONDS_TO_1970 * UNITS_A_SECOND + units_on_hosts(CLOCK_REALTIME));
 }
 
 BOOL WINAPI FileTimeToSystemTime(const FILETIME *time, LPSYSTEMTIME date) {

@@ -9,6 +9,10 @@
 #include <time.h>
 #include <unistd.h>
 
+/* Of libclusapi.so. */
+ULONGLONG WINAPI WsfcsimTickCount(void);
+BOOL WINAPI WsfcsimJumpToEvent(HANDLE event, DWORD milliseconds);
+
 enum { DESCRIPTORS_MAX = 1 << 20 };
 
 struct object {
@@ -40,9 +44,7 @@ DWORD WINAPI SleepEx(DWORD milliseconds, BOOL alertable) {
 }
 
 ULONGLONG WINAPI GetTickCount64(void) {
-  struct timespec now;
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return (ULONGLONG)now.tv_sec * 1000 + (ULONGLONG)now.tv_nsec / 1000000;
+  return WsfcsimTickCount();
 }
 
 DWORD WINAPI GetTickCount(void) {
@@ -209,12 +211,63 @@ void WINAPI ExitProcess(UINT code) {
 
 /* --- waiting --- */
 
-static int milliseconds_left(DWORD milliseconds, ULONGLONG began) {
-  ULONGLONG passed = GetTickCount64() - began;
+/* Real milliseconds in which other threads can signal a handle, between two jumps of the clock. */
+enum { PAUSE_BETWEEN_JUMPS = 5 };
+
+/* The clock jumps for one port at a time, so it can pass another's notification by this much. */
+enum { JUMP_FOR_SEVERAL_PORTS = 100 };
+
+/* A wait for the event of a port times out by the hosts' clock.  Any other wait is for the
+ * program's own threads, which need real time. */
+struct time_limit {
+  DWORD milliseconds;
+  DWORD port_count;
+  HANDLE ports[MAXIMUM_WAIT_OBJECTS];
+  ULONGLONG began;
+};
+
+static ULONGLONG read_clock_of(const struct time_limit *limit) {
+  struct timespec now;
+  if (limit->port_count > 0)
+    return WsfcsimTickCount();
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  return (ULONGLONG)now.tv_sec * 1000 + (ULONGLONG)now.tv_nsec / 1000000;
+}
+
+static struct time_limit begin_limit(DWORD count, const HANDLE *handles, DWORD milliseconds) {
+  struct time_limit limit = {.milliseconds = milliseconds};
+  for (DWORD i = 0; milliseconds > 0 && i < count; i++)
+    if ((uintptr_t)handles[i] < DESCRIPTORS_MAX && WsfcsimJumpToEvent(handles[i], 0))
+      limit.ports[limit.port_count++] = handles[i];
+  limit.began = read_clock_of(&limit);
+  return limit;
+}
+
+/* Returns -1 for ever, as poll() takes it. */
+static int milliseconds_left(const struct time_limit *limit) {
+  DWORD milliseconds = limit->milliseconds;
+  ULONGLONG passed = read_clock_of(limit) - limit->began;
   if (milliseconds == INFINITE)
     return -1;
   ULONGLONG left = passed < milliseconds ? milliseconds - passed : 0;
   return left > INT32_MAX ? INT32_MAX : (int)left;
+}
+
+/* Like poll().  If the ports' events are the only handles, no thread needs a pause to set one. */
+static int poll_and_jump(struct pollfd *signals, DWORD count, const struct time_limit *limit) {
+  if (limit->port_count == 0)
+    return poll(signals, count, milliseconds_left(limit));
+  for (DWORD round = 0;; round++) {
+    bool pauses = round >= limit->port_count || count > limit->port_count;
+    int left = milliseconds_left(limit);
+    int ready = poll(signals, count, left != 0 && pauses ? PAUSE_BETWEEN_JUMPS : 0);
+    if (ready != 0 || left == 0)
+      return ready;
+    DWORD jump = (DWORD)milliseconds_left(limit);
+    if (limit->port_count > 1 && jump > JUMP_FOR_SEVERAL_PORTS)
+      jump = JUMP_FOR_SEVERAL_PORTS;
+    (void)WsfcsimJumpToEvent(limit->ports[round % limit->port_count], jump);
+  }
 }
 
 /* False if another thread was faster. */
@@ -231,7 +284,7 @@ static void give_back(HANDLE handle) {
 
 static DWORD wait_for_any(DWORD count, const HANDLE *handles, DWORD milliseconds) {
   struct pollfd signals[MAXIMUM_WAIT_OBJECTS];
-  ULONGLONG began = GetTickCount64();
+  const struct time_limit limit = begin_limit(count, handles, milliseconds);
   for (DWORD i = 0; i < count; i++) {
     const struct object *object = handles[i];
     bool is_descriptor = (uintptr_t)object < DESCRIPTORS_MAX;
@@ -239,7 +292,7 @@ static DWORD wait_for_any(DWORD count, const HANDLE *handles, DWORD milliseconds
                                  .events = POLLIN};
   }
   for (;;) {
-    int ready = poll(signals, count, milliseconds_left(milliseconds, began));
+    int ready = poll_and_jump(signals, count, &limit);
     if (ready == 0)
       return WAIT_TIMEOUT;
     if (ready < 0 && errno != EINTR)
@@ -252,15 +305,15 @@ static DWORD wait_for_any(DWORD count, const HANDLE *handles, DWORD milliseconds
 
 DWORD WINAPI WaitForMultipleObjects(DWORD count, const HANDLE *handles, BOOL all,
                                     DWORD milliseconds) {
-  ULONGLONG began = GetTickCount64();
   if (count == 0 || count > MAXIMUM_WAIT_OBJECTS) {
     SetLastError(ERROR_INVALID_PARAMETER);
     return WAIT_FAILED;
   }
   if (all == FALSE)
     return wait_for_any(count, handles, milliseconds);
+  const struct time_limit limit = begin_limit(count, handles, milliseconds);
   for (DWORD i = 0; i < count; i++) { /* one after the other: it takes as long as the last */
-    int left = milliseconds_left(milliseconds, began);
+    int left = milliseconds_left(&limit);
     DWORD status = wait_for_any(1, &handles[i], left < 0 ? INFINITE : (DWORD)left);
     if (status != WAIT_OBJECT_0) {
       while (i-- > 0)

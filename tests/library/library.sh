@@ -94,17 +94,13 @@ for run in 1 2 3; do "$build/tests/never_sleeps" >calls$run & done
 wait
 WSFCSIM_CLOCK=virtual "$build/tests/never_sleeps" >calls
 for run in 1 2 3; do expect 0 '' cmp calls calls$run; done
-# A listening thread that runs the clock ahead of another one gets one warning, also as a server's client.
-count_warnings() { "$@" 2>&1 >/dev/null | grep -c WSFCSIM_CLOCK=real || true; }
-for threads in alone:0 joined:0 infinite:1 timed:1 lines:1; do
-  expect 0 '' "$build/tests/listening_threads" "${threads%:*}"
-  expect 0 "^${threads#*:}\$" count_warnings "$build/tests/listening_threads" "${threads%:*}"
-  expect 0 "^${threads#*:}\$" count_warnings "$wsfcsim" serve -- "$build/tests/listening_threads" "${threads%:*}"
+# A listening thread follows a migration that another thread has started.
+for threads in alone joined infinite timed lines; do
+  expect 0 '' "$build/tests/listening_threads" $threads
+  expect 0 '' "$wsfcsim" serve -- "$build/tests/listening_threads" $threads
 done
-expect 0 '^0$' count_warnings env WSFCSIM_CLOCK=100x "$build/tests/listening_threads" infinite
-expect 0 '^0$' count_warnings "$wsfcsim" serve --clock 100x -- "$build/tests/listening_threads" infinite
-expect 0 '^cancel: status 0$' env WSFCSIM_CLOCK=real "$build/tests/cancel_migration"
-expect 0 '^cancel: status 0$' "$wsfcsim" serve --clock real -- "$build/tests/cancel_migration"
+expect 0 '^cancel: status 0$' "$build/tests/cancel_migration"
+expect 0 '^cancel: status 0$' "$wsfcsim" serve -- "$build/tests/cancel_migration"
 expect 0 'SQL01 is on NODE2' env WSFCSIM_CLOCK=1000x "$move_vm" SQL01 NODE2
 expect 1 'WSFCSIM_CLOCK: expected' env WSFCSIM_CLOCK=fast "$move_vm" SQL01 NODE2
 expect 1 'WSFCSIM_CALL: expected' env WSFCSIM_CALL=-1 "$move_vm" SQL01 NODE2

@@ -62,6 +62,7 @@ static int check_beside_listener(void) {
 }
 
 int main(int argc, char **argv) {
+  WsfcsimDriveClock(TRUE); /* or the migration would take real time */
   HCLUSTER cluster = OpenCluster(NULL);
   pthread_t thread;
   vm = OpenClusterResource(cluster, u"Virtual Machine SQL01");

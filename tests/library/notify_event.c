@@ -3,6 +3,7 @@
 #include <clusapi.h>
 #include <stdio.h>
 #include <string.h>
+#include <wsfcsim.h>
 #ifndef _WIN32
 #include <poll.h>
 #include <signal.h>
@@ -42,6 +43,7 @@ static int is_on(HGROUP group, const WCHAR *node) {
 }
 
 int main(void) {
+  WsfcsimDriveClock(TRUE); /* or the migration would take real time */
   HCLUSTER cluster = OpenCluster(NULL);
   HGROUP group = OpenClusterGroup(cluster, TEXT("SQL01"));
   HRESOURCE resource = OpenClusterResource(cluster, TEXT("Virtual Machine SQL01"));

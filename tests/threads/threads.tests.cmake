@@ -41,6 +41,17 @@ if(JANSSON_FOUND) # it replays journals
   set_tests_properties(await_turns PROPERTIES LABELS "program" TIMEOUT 900)
 endif()
 
+if(TARGET clusapi-win32)
+  add_executable(clocks ${threads}/clocks.c)
+  target_compile_definitions(clocks PRIVATE _GNU_SOURCE)
+  target_link_libraries(clocks PRIVATE clusapi-win32)
+  only_for(program clocks)
+  if(JANSSON_FOUND) # it replays journals; the slow cases are a part of queue/parts.cmake
+    add_test(NAME clocks COMMAND sh ${threads}/clocks.sh ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/clock_cases quick)
+    set_tests_properties(clocks PROPERTIES LABELS "program" TIMEOUT 300)
+  endif()
+endif()
+
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT has_sanitizers) # it reads the figures of glibc's heap
   add_executable(guest ${threads}/guest.c)
   target_include_directories(guest PRIVATE ${PROJECT_SOURCE_DIR})

@@ -36,7 +36,7 @@ cd "$work"
 # names), our DLLs beside them.
 cp "$windows/clusapi.dll" "$windows/resutils.dll" .
 x86_64-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} "$root/tests/wine/loaded_library.c" -o loaded_library.exe
-for program in docs/examples/move_vm tests/library/wrong_calls tests/library/documented_refusals tests/library/find_properties tests/library/property_tables tests/library/notify_event; do
+for program in docs/examples/move_vm tests/library/wrong_calls tests/library/documented_refusals tests/library/find_properties tests/library/property_tables; do
   x86_64-w64-mingw32-gcc -std=gnu11 -DUNICODE -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" \
     "$root/$program.c" -o "${program##*/}.exe" -lclusapi "$windows/libresutils.dll.a"
   cc -std=c11 -I"$build/include" -I"$root" "$root/$program.c" -o "${program##*/}" \
@@ -46,6 +46,8 @@ done
 # mingw's import library has neither the simulator's own functions nor the newer ones of ClusAPI.
 x86_64-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" \
   "$root/tests/library/failed_calls.c" -o failed_calls.exe "$windows/libclusapi.dll.a"
+x86_64-w64-mingw32-gcc -std=gnu11 -DUNICODE -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" \
+  "$root/tests/library/notify_event.c" -o notify_event.exe "$windows/libclusapi.dll.a"
 
 x86_64-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$windows/include" -I"$root" \
   "$root/tests/threads/agent_test.c" -o agent_test.exe "$windows/libclusapi.dll.a" -static -pthread
