@@ -62,7 +62,7 @@ endblock()
 # --- PowerShell.  Each process costs seconds, so a part has many files. ---
 # The files that tools/test leaves to --full.
 string(JOIN | slow_names agreement assertions collector collector_problems confirmations console course empty_arguments help missing_objects module_start
-  parity real_cluster_job rehears[a-z_]* replaceable_modules stand_ins_in_suites tutorials used_arguments
+  parity real_cluster_job rehears[a-z_]* replaceable_modules stand_ins_in_suites stopwatch tutorials used_arguments
   windows_update)
 file(GLOB pester_files ${root}/tests/powershell/*.Tests.ps1)
 set(slice 0)
@@ -145,6 +145,7 @@ foreach(route linked served)
   part(threads/${route} release COST 300 LOCK threads PACKAGES test NEEDS build/release
     RUN sh tests/threads/shapes.sh ${quick} ${root}/build/shapes-${route} 200 ^${route})
 endforeach()
+part(threads/slow-clocks full COST 15 NEEDS build/release RUN sh tests/threads/clocks.sh ${quick} ${root}/build/slow-clocks slow)
 part(library/valgrind full NEEDS build/release RUN sh tests/threads/guest.sh ${quick} ${root}/build/valgrind valgrind)
 
 # --- the server and the remote tools ---

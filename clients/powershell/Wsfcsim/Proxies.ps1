@@ -65,6 +65,19 @@ $getProxy = {
         }
     })
 
+. ([scriptblock]::Create(@"
+    function Measure-Command {
+        $(& $getHead Microsoft.PowerShell.Utility Measure-Command)
+        begin { `$watch = [Wsfcsim.Windows.HostStopwatch]::new() }
+        process {
+            `$watch.Start()
+            `$null = Microsoft.PowerShell.Utility\Measure-Command -Expression `$Expression -InputObject `$InputObject
+            `$watch.Stop()
+        }
+        end { `$watch.Elapsed }
+    }
+"@))
+
 # Outside Windows these cmdlets turn C:\VMs into C:/VMs, which no longer equals the path that Hyper-V reports.
 foreach ($name in 'Join-Path', 'Split-Path') {
     . (& $getProxy Microsoft.PowerShell.Management $name {

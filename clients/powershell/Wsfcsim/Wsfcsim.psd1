@@ -18,6 +18,7 @@
         'Get-Service'
         'Invoke-Command'
         'Join-Path'
+        'Measure-Command'
         'New-PSSession'
         'New-PSSessionOption'
         'New-TimeSpan'

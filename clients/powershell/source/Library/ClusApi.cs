@@ -337,6 +337,9 @@ namespace Wsfcsim
         internal static extern bool WsfcsimIsAttached();
 
         [DllImport(Library)]
+        internal static extern long WsfcsimClockLead();
+
+        [DllImport(Library)]
         internal static extern bool WsfcsimWriteValidationReport(
             byte[] path,
             byte[] body,

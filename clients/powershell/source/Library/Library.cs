@@ -526,6 +526,9 @@ namespace Wsfcsim
             }
         }
 
+        /// <summary>How far the hosts' tick count is ahead of the real one. The library counts microseconds.</summary>
+        internal static TimeSpan ClockLead => new(_library == IntPtr.Zero ? 0 : 10 * ClusApi.WsfcsimClockLead());
+
         // PowerShell passes $null to a string parameter as "", so both mean no value.
         private static byte[] Utf8(string text) => string.IsNullOrEmpty(text) ? null : Terminated(text);
 

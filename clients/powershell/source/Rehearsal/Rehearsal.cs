@@ -162,7 +162,7 @@ namespace Wsfcsim
             const string OwnName = @"(\$env:ComputerName|\[(System\.)?Environment\]::MachineName|\(hostname\))";
             if (Regex.IsMatch(script, $@"(?i)-(in|eq|contains)\s+{OwnName}|{OwnName}\s+-(in|eq)\b"))
                 Tell("compares-own-name", "yes");
-            Match use = Regex.Match(script, @"(?i)\[(?!Wsfcsim\.)[\w.]+\]::(Now|UtcNow|TickCount|GetTimestamp)");
+            Match use = Regex.Match(script, @"(?i)\[(?!Wsfcsim\.)[\w.]+\]::(Now|UtcNow)");
             if (use.Success)
                 Tell("real-clock", use.Value);
             return use.Success;

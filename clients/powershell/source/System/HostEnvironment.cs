@@ -33,7 +33,8 @@ namespace Wsfcsim.Windows
         public static string StackTrace => Environment.StackTrace;
         public static string SystemDirectory => @"C:\Windows\system32";
         public static int SystemPageSize => Environment.SystemPageSize;
-        public static int TickCount => Environment.TickCount;
+        public static int TickCount => unchecked((int)TickCount64);
+        public static long TickCount64 => (long)HostStopwatch.Now.TotalMilliseconds;
         public static bool UserInteractive => Environment.UserInteractive;
         public static string UserName => Environment.UserName;
         public static Version Version => Environment.Version;
@@ -54,7 +55,6 @@ namespace Wsfcsim.Windows
         public static object? IsPrivilegedProcess => Read(nameof(IsPrivilegedProcess));
         public static object? ProcessId => Read(nameof(ProcessId));
         public static object? ProcessPath => Read(nameof(ProcessPath));
-        public static object? TickCount64 => Read(nameof(TickCount64));
 
         private static object? Read(string name) => typeof(Environment).GetProperty(name)?.GetValue(null);
 

@@ -14,6 +14,7 @@ namespace Wsfcsim.Windows
         {
             ("Environment", typeof(HostEnvironment)),
             ("Diagnostics.EventLog", typeof(HostEventLog)),
+            ("Diagnostics.Stopwatch", typeof(HostStopwatch)),
             ("Management.ManagementDateTimeConverter", typeof(ManagementDateTimeConverter)),
             ("Management.ManagementObject", typeof(ManagementObject)),
             ("Net.Dns", typeof(HostDns)),
@@ -39,11 +40,7 @@ namespace Wsfcsim.Windows
                     return;
                 foreach ((string name, Type replacement) in All.Concat(FileTypes.Make()))
                     accelerators[name] = accelerators["System." + name] = replacement;
-                if (Library.IsRehearsal)
-                    accelerators["Diagnostics.Stopwatch"] =
-                        accelerators["System.Diagnostics.Stopwatch"] =
-                        accelerators["Stopwatch"] =
-                            typeof(HostStopwatch);
+                accelerators["Stopwatch"] = typeof(HostStopwatch); // after `using namespace`
                 accelerators["ciminstance"] = typeof(CimInstance);
                 accelerators["Microsoft.Management.Infrastructure.CimInstance"] = typeof(CimInstance);
                 accelerators["CimSession"] = typeof(CimSession);
