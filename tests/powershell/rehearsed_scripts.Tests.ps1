@@ -27,6 +27,14 @@ foreach ($start in 'Start-Job', 'Start-ThreadJob') {
 '@ | Should -BeLike '*minutes: 10 3*'
     }
 
+    It 'reads a stopwatch without taking simulated time' {
+        Invoke-Script @'
+$watch, $before = [Diagnostics.Stopwatch]::StartNew(), [Wsfcsim.Library]::Time
+foreach ($reading in 1..2000) { $null = $watch.Elapsed }
+"is free: $(([Wsfcsim.Library]::Time - $before).TotalMilliseconds -lt 100)"
+'@ | Should -BeLike '*is free: True*'
+    }
+
     It 'gets time while it polls without sleeping' {
         Invoke-Script @'
 $null = Suspend-ClusterNode HV2 -Drain

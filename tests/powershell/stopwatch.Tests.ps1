@@ -15,6 +15,16 @@ Describe 'The hosts'' tick count' {
             Should -Be 1, 1, 1, 1, 1, 1
     }
 
+    It 'ends a loop that waits for a drain that hangs' {
+        $null = Invoke-Wsfcsim 'fault vm SQL01 hangs when SQL01 enters copying memory'
+        $node = (Get-ClusterGroup SQL01).OwnerNode.Name
+        $null = Suspend-ClusterNode $node -Drain
+        $watch, $rounds = [Diagnostics.Stopwatch]::StartNew(), 0
+        while ((Get-ClusterNode $node).DrainStatus -eq 'InProgress' -and $watch.Elapsed.TotalSeconds -lt 60) { Start-Sleep 5; $rounds++ }
+        $rounds | Should -BeIn (6..12)
+        (Get-ClusterNode $node).DrainStatus | Should -Be InProgress
+    }
+
     It 'takes no simulated time to read' {
         $watch, $before = [Diagnostics.Stopwatch]::StartNew(), [Wsfcsim.Library]::Time
         foreach ($reading in 1..2000) { $null = $watch.Elapsed }

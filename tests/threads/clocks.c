@@ -359,7 +359,7 @@ static void test_own_listener(void) {
 static void test_own_listener_jumps(void) {
   ULONGLONG began = real_ticks();
   test_own_listener();
-  REQUIRE(real_ticks() - began < 6 * SECOND);
+  REQUIRE((real_ticks() - began) / SECOND < 6);
 }
 
 static void test_driven_listener(void) {
