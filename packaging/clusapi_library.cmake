@@ -33,6 +33,7 @@ function(windows_named_library target name folder)
   else()
     set(exports ${PROJECT_BINARY_DIR}/${name}.map)
     string(TOUPPER ${name} version)
+    string(MAKE_C_IDENTIFIER ${version} version)
     set(second "")
     if(${name}_second_version)
       list(JOIN ${name}_second_version ";\n  " names)
@@ -53,6 +54,7 @@ set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand
   WsfcsimRun WsfcsimReason WsfcsimCreateEventPort WsfcsimFailCalls WsfcsimCallCount WsfcsimWatchCommand
   WsfcsimTickCount WsfcsimClockLead WsfcsimJumpToEvent)
 set(resutils_names "")
+list(APPEND clusapi_names WsfcsimIsSimulated)
 if(NOT WIN32)
   list(APPEND clusapi_names GetLastError SetLastError) # kernel32's on Windows
   list(APPEND resutils_names LocalFree)
@@ -77,6 +79,20 @@ target_link_libraries(libresutils PRIVATE wsfcsim-model libclusapi)
 set_target_properties(libresutils PROPERTIES BUILD_RPATH_USE_ORIGIN ON)
 add_custom_target(clusapi-libraries) # all that a client may load
 add_dependencies(clusapi-libraries libresutils)
+
+# wsfcsim-real has the functions of wsfcsim.h for a test on a real cluster.  It does not link ClusAPI, but finds the
+# one of the process.  Its names have a version of their own, so they never replace those that libresutils calls.
+exported_names(real_names ${PROJECT_SOURCE_DIR}/sim/library/wsfcsim.h "^[A-Za-z][A-Za-z *]+WINAPI (Wsfcsim[A-Za-z0-9]+)")
+windows_named_library(wsfcsim-real wsfcsim-real sim/real_library ${real_names})
+target_compile_definitions(wsfcsim-real PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
+target_link_libraries(wsfcsim-real PRIVATE wsfcsim-scenario PkgConfig::LIBUV)
+if(NOT WIN32) # libclusapi plays the real cluster.  It must come second, and stay even if the program never calls it.
+  target_link_libraries(wsfcsim-real INTERFACE libclusapi libresutils)
+  if(NOT APPLE)
+    set(keep_libraries -Wl,--no-as-needed)
+    target_link_options(wsfcsim-real INTERFACE ${keep_libraries})
+  endif()
+endif()
 
 # The process in which `wsfcsim serve --resource-dll` runs the resource DLLs of a node.
 file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/resource_host/*.c)
@@ -144,13 +160,13 @@ if(NOT WIN32 AND NOT APPLE)
 endif()
 
 # What find_package(clusapi) calls them, for projects that build this one with their own.
-foreach(library clusapi:libclusapi resutils:libresutils win32:clusapi-win32)
+foreach(library clusapi:libclusapi resutils:libresutils real:wsfcsim-real win32:clusapi-win32)
   string(REGEX MATCH "(.*):(.*)" parts ${library})
   if(TARGET ${CMAKE_MATCH_2})
     add_library(clusapi::${CMAKE_MATCH_1} ALIAS ${CMAKE_MATCH_2})
   endif()
 endforeach()
-foreach(library libclusapi libresutils)
+foreach(library libclusapi libresutils wsfcsim-real)
   target_include_directories(${library} INTERFACE
     $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/include> $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>)
 endforeach()

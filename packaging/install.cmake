@@ -96,10 +96,11 @@ install(FILES packaging/copyright ${PROJECT_BINARY_DIR}/changelog.gz
 # --- ClusAPI for programs that know nothing of this project: find_package(clusapi), pkg-config clusapi ---
 set_target_properties(libclusapi PROPERTIES EXPORT_NAME clusapi)
 set_target_properties(libresutils PROPERTIES EXPORT_NAME resutils)
+set_target_properties(wsfcsim-real PROPERTIES EXPORT_NAME real)
 foreach(library libclusapi libresutils)
   target_include_directories(${library} INTERFACE $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/wsfcsim>)
 endforeach()
-install(TARGETS libclusapi libresutils EXPORT clusapi LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}
+install(TARGETS libclusapi libresutils wsfcsim-real EXPORT clusapi LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}
   COMPONENT wsfcsim NAMELINK_COMPONENT wsfcsim-dev)
 # `wsfcsim serve` looks for it beside itself.  It must find the libraries below any prefix.
 file(RELATIVE_PATH lib_from_bin ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR})
@@ -135,10 +136,11 @@ write_basic_package_version_file(${PROJECT_BINARY_DIR}/clusapi-config-version.cm
 install(FILES ${PROJECT_BINARY_DIR}/clusapi-config-version.cmake
   DESTINATION ${CMAKE_INSTALL_LIBDIR}/cmake/clusapi COMPONENT wsfcsim-dev)
 wsfcsim_pkg_config(clusapi)
+wsfcsim_pkg_config(wsfcsim-real)
 # tools/environment builds this target, and points other projects at the build folder.
 export(EXPORT clusapi NAMESPACE clusapi:: FILE ${PROJECT_BINARY_DIR}/clusapi-config.cmake)
 add_custom_target(developer-libraries)
-add_dependencies(developer-libraries clusapi-libraries wsfcsim-resource-host)
+add_dependencies(developer-libraries clusapi-libraries wsfcsim-resource-host wsfcsim-real)
 if(TARGET clusapi-win32)
   add_dependencies(developer-libraries clusapi-win32)
 endif()

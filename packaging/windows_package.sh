@@ -16,7 +16,7 @@ built=$root/build/mingw
 name=wsfcsim-$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "$built/CMakeCache.txt")-windows-x64
 folder=$built/package/$name
 rm -rf "$built/package"
-mkdir -p "$folder/simulator" "$folder/web"
+mkdir -p "$folder/simulator" "$folder/real" "$folder/web"
 cd "$root"
 cp -R README.md CHANGELOG.md LICENSE docs scenarios studies clients/collector/Export-WsfcsimInventory.ps1 "$folder"
 xargs cp --parents -t "$folder" <packaging/linked_files.txt
@@ -31,6 +31,10 @@ x86_64-w64-mingw32-strip "$folder/wsfcsim.exe" "$folder"/simulator/*
 sed 's|^#include ".*/win32_types.h"$|#include <windows.h>|' sim/library/wsfcsim.h >"$folder/simulator/wsfcsim.h"
 grep -E '^(LIBRARY|EXPORTS|  Wsfcsim)' "$built/clusapi.def" >"$built/package/wsfcsim.def"
 llvm-dlltool -m i386:x86-64 -d "$built/package/wsfcsim.def" -l "$folder/simulator/wsfcsim.lib"
+# A test on a real cluster takes its files from a folder that has no clusapi.dll.
+x86_64-w64-mingw32-strip -o "$folder/real/wsfcsim-real.dll" "$built/wsfcsim-real.dll"
+cp "$folder/simulator/wsfcsim.h" "$folder/real"
+llvm-dlltool -m i386:x86-64 -d "$built/wsfcsim-real.def" -l "$folder/real/wsfcsim-real.lib"
 cp -R "$libraries/licenses" "$folder"
 # Under the LGPL, the source of a library includes the script that compiled it.
 for source in "$folder"/licenses/*-source; do cp packaging/windows_libraries.sh packaging/source_packages.sh "$source"; done

@@ -4,11 +4,15 @@
 #include "model/state/status.h"
 #include "sim/backends/backend.h"
 #include "sim/backends/library_file.h"
+#include "sim/backends/loaded_clusapi.h"
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <uv.h>
+#ifndef _WIN32
+#include <dlfcn.h>
+#endif
 
 #ifdef _WIN32
 /* The system's own: by its name alone Windows would take one beside the program first. */
@@ -111,16 +115,8 @@ static bool under_wine(void) {
   return found;
 }
 
-bool win32_backend_open(const char *file, struct backend *backend, char *error, size_t room) {
-  const char *name = file != NULL ? file : default_library();
+static bool use_library(const char *name, struct backend *backend, char *error, size_t room) {
   version_function *version = NULL;
-  assert(!loaded.open && backend != NULL);
-  if (uv_dlopen(name, &loaded.library) != 0) {
-    snprintf(error, room, "%s%s cannot be loaded: %s", file == NULL ? WITHOUT_DEFAULT_LIBRARY : "",
-             name, uv_dlerror(&loaded.library));
-    uv_dlclose(&loaded.library);
-    return false;
-  }
   take("WsfcsimVersion", &version, sizeof version);
   if (version == NULL && under_wine()) {
     snprintf(error, room, "%s is Wine's own, which has no cluster and says yes to everything",
@@ -132,10 +128,47 @@ bool win32_backend_open(const char *file, struct backend *backend, char *error, 
   loaded.version = version != NULL ? version() : "ClusAPI";
   fill_table();
   *backend = (struct backend){.api = &loaded.table};
+  return true;
+}
+
+bool win32_backend_open(const char *file, struct backend *backend, char *error, size_t room) {
+  const char *name = file != NULL ? file : default_library();
+  assert(!loaded.open && backend != NULL);
+  if (uv_dlopen(name, &loaded.library) != 0) {
+    snprintf(error, room, "%s%s cannot be loaded: %s", file == NULL ? WITHOUT_DEFAULT_LIBRARY : "",
+             name, uv_dlerror(&loaded.library));
+    uv_dlclose(&loaded.library);
+    return false;
+  }
+  if (!use_library(name, backend, error, room))
+    return false;
   if (getenv("WSFCSIM_SCENARIO") == NULL && getenv("WSFCSIM_DB") == NULL &&
       getenv("WSFCSIM_SERVER") == NULL)
     take("WsfcsimStart", &backend->start, sizeof backend->start);
   return true;
+}
+
+/* The reference that this takes keeps the library loaded. */
+static bool find_loaded_library(uv_lib_t *library) {
+#ifdef _WIN32
+  return GetModuleHandleExA(0, CLUSAPI_LIBRARY_FILE, &library->handle) != 0;
+#else
+  /* The program's own calls go to the first library that has the function, whatever its name. */
+  library->handle = dlsym(RTLD_DEFAULT, "OpenCluster") != NULL
+                        ? dlopen(NULL, RTLD_LAZY)
+                        : dlopen(CLUSAPI_LIBRARY_LOADED_FILE, RTLD_LAZY | RTLD_NOLOAD);
+  return library->handle != NULL;
+#endif
+}
+
+bool win32_backend_find_loaded(struct backend *backend, char *error, size_t room) {
+  assert(!loaded.open && backend != NULL);
+  if (find_loaded_library(&loaded.library))
+    return use_library(CLUSAPI_LIBRARY_FILE, backend, error, room);
+  snprintf(error, room,
+           "this process has not loaded %s; link it, and call one of its functions in the program",
+           CLUSAPI_LIBRARY_FILE);
+  return false;
 }
 
 const char *win32_backend_version(void) {

@@ -141,6 +141,10 @@ char *WINAPI WsfcsimOpen(const char *scenario, const char *database, const char 
   return end(&json, library_leave());
 }
 
+BOOL WINAPI WsfcsimIsSimulated(void) {
+  return TRUE;
+}
+
 BOOL WINAPI WsfcsimIsAttached(void) {
   return library_server_table() != NULL;
 }

@@ -50,6 +50,13 @@ DWORD WINAPI WsfcsimRun(const char *line);
 #define WSFCSIM_ASSERTION_FAILED 668  /* ERROR_ASSERTION_FAILURE */
 #define WSFCSIM_REFUSED          4320 /* ERROR_REQUEST_REFUSED: a refusal without a Win32 status */
 
+/* FALSE in the library wsfcsim-real, which has these functions for a test on a real cluster
+ * (docs/testing/real-cluster.md).  It runs only `check` and `await`.  Other lines, and the
+ * functions that need a simulation, fail there with WSFCSIM_NEEDS_SIMULATION. */
+BOOL WINAPI WsfcsimIsSimulated(void);
+
+#define WSFCSIM_NEEDS_SIMULATION 0x20000001 /* no Windows status has bit 29 */
+
 /* Makes this process's next `count` calls of `name` fail with `status`, before they reach the
  * cluster.  `name` is a function of ClusAPI, such as "OpenCluster", or a control code, such as
  * "CLUSCTL_RESOURCE_VM_START_MIGRATION".  This replaces an earlier request for that name, so a

@@ -53,6 +53,12 @@ LD_LIBRARY_PATH=${libraries%/*} "$work/move_vm" SQL01 NODE2 >>"$work/log"
 # shellcheck disable=SC2046,SC2086
 cc $flags $(PKG_CONFIG_PATH=${pc%/*} pkg-config --cflags clusapi-win32) "$root/tests/library/windows_program.c" \
   -o "$work/windows_program" $(PKG_CONFIG_PATH=${pc%/*} pkg-config --libs clusapi-win32)
+# A test for a real cluster, found in the same ways.
+# shellcheck disable=SC2046,SC2086
+cc $flags "$root/tests/real_library/real_lines.c" -o "$work/real_user" $(PKG_CONFIG_PATH=${pc%/*} pkg-config --cflags --libs wsfcsim-real)
+for program in "$work/real_user" "$work/user/real_user"; do
+  echo 'fault host NODE1 crash' | LD_LIBRARY_PATH=${libraries%/*} "$program" | grep 'requires a simulated cluster'
+done
 # shellcheck disable=SC2086 # words
 cc $flags -I"$root" "$root/tests/library/loading.c" -o "$work/loading" -ldl
 sh "$root/tests/library/loading.sh" "$work/loading" "${libraries%/*}"

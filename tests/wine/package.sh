@@ -79,6 +79,7 @@ kill $server
 
 expect 0 'gets START_MIGRATION' sh "$root/tests/wine/resource_dll.sh" "$root" "$build" "$wine"
 expect 0 'chooses its own cluster' sh "$root/tests/wine/own_program.sh" "$root" "$wine"
+expect 0 'runs on a real cluster' sh "$root/tests/wine/real_suite.sh" "$root" "$build" "$wine"
 
 # The simulator's clusapi.dll is used only if it is named.
 expect 2 'system32.clusapi.dll' wsfcsim capture

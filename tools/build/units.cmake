@@ -89,7 +89,7 @@ function(wsfcsim_use_units target)
   set_target_properties(${target} PROPERTIES SOURCES "${sources}")
 endfunction()
 
-# The target "programs" is "all" without the twins, which only installing needs.
+# The target "programs" is "all" without the twins and wsfcsim-real, which only installing and slow tests need.
 function(wsfcsim_add_programs_target)
   add_custom_target(programs)
   get_directory_property(folders SUBDIRECTORIES)
@@ -97,7 +97,7 @@ function(wsfcsim_add_programs_target)
     get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)
     foreach(target IN LISTS targets)
       get_target_property(excluded ${target} EXCLUDE_FROM_ALL)
-      if(NOT excluded AND NOT target MATCHES "-parts$")
+      if(NOT excluded AND NOT target MATCHES "-parts$|^wsfcsim-real$")
         add_dependencies(programs ${target})
       endif()
     endforeach()

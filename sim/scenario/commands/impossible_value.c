@@ -156,6 +156,22 @@ static const char *missing_form(const struct property_reading *reading) {
 
 /* --- checks --- */
 
+/* Frees the search, and sets the error unless it has found the value. */
+static bool end_value_search(struct scenario *scenario, const struct word *subject,
+                             const struct word *value, const char *form, bool is_found,
+                             struct value_search *search) {
+  if (!is_found)
+    (void)scenario_bad(scenario, value->column,
+                       "no %s has the %s '%s', so this check could never fail; expected %s",
+                       subject->text, subject[2].text, value->text,
+                       form != NULL             ? form
+                       : search->names.used > 0 ? text_get(&search->names)
+                                                : "a number");
+  string_list_free(&search->seen);
+  text_free(&search->names);
+  return is_found;
+}
+
 /* `subject` is the KIND of KIND NAME PROPERTY.  The check itself reports mistakes in these. */
 static bool is_possible(struct scenario *scenario, const struct word *subject,
                         const struct word *value) {
@@ -171,16 +187,22 @@ static bool is_possible(struct scenario *scenario, const struct word *subject,
   const char *form = missing_form(&reading);
   struct value_search search = {.value = value->text};
   bool is_found = form == NULL && (search_value(&reading, &search) || search.names.failed);
-  if (!is_found)
-    (void)scenario_bad(scenario, value->column,
-                       "no %s has the %s '%s', so this check could never fail; expected %s",
-                       subject->text, reading.property, value->text,
-                       form != NULL            ? form
-                       : search.names.used > 0 ? text_get(&search.names)
-                                               : "a number");
-  string_list_free(&search.seen);
-  text_free(&search.names);
-  return is_found;
+  return end_value_search(scenario, subject, value, form, is_found, &search);
+}
+
+bool impossible_value_name_is_absent(struct scenario *scenario, const struct words *assertion) {
+  if (assertion->count < 6 || !words_is(assertion, 4, "not"))
+    return true;
+  const struct word *subject = &assertion->word[1], *value = &assertion->word[5];
+  enum object_kind kind = property_reading_kind(subject->text);
+  struct value_search search = {.value = value->text};
+  if (kind == OBJECT_KIND_COUNT || name_pattern_is(value->text) ||
+      object_name_is(value->text, "Unknown") ||
+      quantity_parse(value->text, QUANTITY_COUNT, &(uint64_t){0}))
+    return true;
+  bool is_found =
+      !value_names_each(kind, subject[2].text, is_other_value, &search) || search.names.used == 0;
+  return end_value_search(scenario, subject, value, NULL, is_found, &search);
 }
 
 /* If the event of `after`, or a condition, cannot occur, `never` has nothing to look at either. */

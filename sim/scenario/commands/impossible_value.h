@@ -12,4 +12,8 @@ bool impossible_value_is_absent(struct scenario *scenario, const struct words *c
 /* The same, but in a lab the error becomes a note, and the function returns true. */
 bool impossible_value_refuse(struct scenario *scenario, const struct words *check);
 
+/* Like impossible_value_is_absent(), for a `check` or `await` without a simulation.  It examines
+ * only the names that we give to a property's numbers, such as those of states. */
+bool impossible_value_name_is_absent(struct scenario *scenario, const struct words *assertion);
+
 #endif
