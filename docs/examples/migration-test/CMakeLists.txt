@@ -34,3 +34,8 @@ endfunction()
 
 add_cluster_tests(migrate_test cluster.scn 1)
 add_cluster_tests(fallback_test no-codes.scn 0)
+
+# The same tests for a real cluster.  They move a VM there, so ctest does not run them.
+add_executable(real_test EXCLUDE_FROM_ALL migrate_test.c)
+target_compile_definitions(real_test PRIVATE CLUSTER_FILE="" HAS_CODES=1)
+target_link_libraries(real_test PRIVATE clusapi::real migration PkgConfig::CRITERION)

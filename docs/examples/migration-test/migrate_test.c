@@ -1,7 +1,13 @@
 /* Criterion runs each test in a process of its own, so each gets a new cluster.  CMake builds this
- * file twice: HAS_CODES says whether the cluster of CLUSTER_FILE accepts the migration codes. */
+ * file three times.  HAS_CODES says whether the cluster of CLUSTER_FILE accepts the migration
+ * codes.  With the library wsfcsim-real, the suite "anywhere" runs on a real cluster instead. */
 #include "migrate.h"
+#include "vm.h"
 #include <criterion/criterion.h>
+#include <criterion/hooks.h>
+#include <criterion/options.h>
+#include <criterion/stats.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <wsfcsim.h>
 
@@ -17,6 +23,8 @@
 
 /* This runs before every suite.  Without the variable, wsfcsim has a built-in cluster. */
 __attribute__((constructor)) static void choose_cluster(void) {
+  if (!WsfcsimIsSimulated())
+    return;
 #ifdef _WIN32
   _putenv_s("WSFCSIM_SCENARIO", CLUSTER_FILE);
 #else
@@ -24,11 +32,110 @@ __attribute__((constructor)) static void choose_cluster(void) {
 #endif
 }
 
-Test(migrate, moves_the_vm) {
-  MIGRATE("SQL01", "NODE2", ERROR_SUCCESS);
-  CLUSTER("check group SQL01 OwnerNode NODE2");
-  CLUSTER("check vm SQL01 VmState Running");
+/* --- tests for a simulated or a real cluster --- */
+
+enum { LINE_SIZE = 1024 };
+
+/* Like CLUSTER(), with the arguments of printf(). */
+#define CLUSTER_F(...)                                                                             \
+  do {                                                                                             \
+    char formatted[LINE_SIZE];                                                                     \
+    (void)snprintf(formatted, sizeof formatted, __VA_ARGS__);                                      \
+    CLUSTER(formatted);                                                                            \
+  } while (0)
+
+/* These are the names in CLUSTER_FILE.  On a real cluster, the environment replaces them. */
+static const char *vm = "SQL01", *source = "NODE1", *destination = "NODE2";
+static bool may_have_moved;
+
+/* All tests share a real cluster. */
+ReportHook(PRE_ALL)(struct criterion_test_set *tests) {
+  (void)tests;
+  if (!WsfcsimIsSimulated())
+    criterion_options.jobs = 1;
 }
+
+/* Criterion prints a failed assertion of a teardown, but does not count it. */
+ReportHook(POST_ALL)(struct criterion_global_stats *stats) {
+  if (stats->asserts_failed > 0 && stats->tests_failed == 0)
+    stats->tests_failed = 1;
+}
+
+static const char *required_name(const char *variable) {
+  const char *name = getenv(variable);
+  if (name == NULL || name[0] == '\0')
+    cr_skip_test("On a real cluster, set %s.", variable);
+  return name;
+}
+
+static void expect_vm_on(const char *node) {
+  CLUSTER_F("check group '%s' OwnerNode '%s'", vm, node);
+  CLUSTER_F("check vm '%s' VmState Running", vm);
+}
+
+static void find_vm(void) {
+  if (!WsfcsimIsSimulated()) {
+    vm = required_name("TEST_VM");
+    source = required_name("TEST_SOURCE");
+    destination = required_name("TEST_DESTINATION");
+  }
+  expect_vm_on(source);
+  may_have_moved = true;
+}
+
+static void await_end_of_migration(void) {
+  CLUSTER_F("await vm '%s' MigrationState not Setup within 10min", vm);
+  CLUSTER_F("await vm '%s' MigrationState not 'Data Transfer' within 10min", vm);
+  CLUSTER_F("await vm '%s' MigrationState not Move within 10min", vm);
+  CLUSTER_F("await group '%s' State not Pending within 10min", vm);
+}
+
+/* Criterion runs this also after a failed assertion.  It does not rely on migrate(), which may be
+ * the cause, and may have left a migration under way. */
+static void put_vm_back(void) {
+  char is_back[LINE_SIZE];
+  struct vm handles;
+  if (!may_have_moved)
+    return;
+  await_end_of_migration();
+  (void)snprintf(is_back, sizeof is_back, "check group '%s' OwnerNode '%s'", vm, source);
+  if (WsfcsimRun(is_back) == 0)
+    return;
+  DWORD status = vm_open(&handles, vm);
+  if (status == ERROR_SUCCESS)
+    status = vm_start_migration(&handles, source);
+  vm_close(&handles);
+  cr_assert(status == ERROR_SUCCESS, "%s cannot return to %s: %u", vm, source, (unsigned)status);
+  CLUSTER_F("await group '%s' OwnerNode '%s' within 10min", vm, source);
+  await_end_of_migration();
+}
+
+TestSuite(anywhere, .init = find_vm, .fini = put_vm_back);
+
+Test(anywhere, moves_the_vm) {
+  MIGRATE(vm, destination, ERROR_SUCCESS);
+  expect_vm_on(destination);
+}
+
+Test(anywhere, moves_the_vm_there_and_back) {
+  MIGRATE(vm, destination, ERROR_SUCCESS);
+  MIGRATE(vm, source, ERROR_SUCCESS);
+  expect_vm_on(source);
+}
+
+Test(anywhere, leaves_the_vm_if_the_node_is_unknown) {
+  cr_assert(migrate(vm, "NO-SUCH-NODE", 600) != ERROR_SUCCESS);
+  expect_vm_on(source);
+}
+
+/* --- tests with lines that only a simulation can run or judge --- */
+
+static void require_simulation(void) {
+  if (!WsfcsimIsSimulated())
+    cr_skip_test("This test requires a simulated cluster.");
+}
+
+TestSuite(migrate, .init = require_simulation);
 
 Test(migrate, keeps_the_downtime_short) {
   MIGRATE("SQL01", "NODE2", ERROR_SUCCESS);
