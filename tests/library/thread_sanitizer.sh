@@ -15,7 +15,7 @@ TSAN_OPTIONS=halt_on_error=1 "$build/failed_calls"
 # In a database that is refused again and again: what one thread did is taken back among the others.
 rm -f "$build"/threads.db*
 (
-  ulimit -f 600
+  ulimit -f 700 # a little more than a new database
   trap '' XFSZ
   WSFCSIM_DB="$build/threads.db" TSAN_OPTIONS=halt_on_error=1 "$build/eight_threads" 2>"$build/refusals"
 ) || { cat "$build/refusals"; exit 1; }
