@@ -78,13 +78,30 @@ void estate_unknown_word(struct estate_reading *reading, struct estate_cell cell
   record_fault(reading, &bad);
 }
 
+/* Nobody can compare two numbers of bytes at a glance. */
+static void quote_with_size(struct estate_cell cell, struct text *text) {
+  enum estate_field field = estate_columns_field(&cell.source->columns, cell.column);
+  char value[PLANNER_VALUE_ROOM];
+  uint64_t bytes = 0;
+  quote_cell(cell, text);
+  if (cell.column == COLUMN_NONE || field < FIELD_MEMORY || field > FIELD_RESERVE ||
+      cell.source->sizes[field].unit != UNIT_BYTES)
+    return;
+  planner_file_value(cell.source->file, cell.row, cell.column, value);
+  if (!count_read(value, &bytes) || size_read(value, &cell.source->sizes[field], &bytes) != NULL)
+    return;
+  text_add(text, " (");
+  size_write_range(bytes, bytes, text);
+  text_add(text, ")");
+}
+
 void estate_disagree(struct estate_reading *reading, struct estate_cell cell,
                      struct estate_cell other, const char *name) {
   struct bad_cell bad = {.cell = cell, .other = other};
-  quote_cell(cell, &bad.message);
+  quote_with_size(cell, &bad.message);
   text_add(&bad.message, " and ");
   planner_file_place(other.source->file, other.row, &bad.message);
-  quote_cell(other, &bad.message);
+  quote_with_size(other, &bad.message);
   text_format(&bad.message, " disagree about %s", name);
   record_fault(reading, &bad);
 }

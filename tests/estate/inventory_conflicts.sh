@@ -81,6 +81,8 @@ VM,Host,MemoryGB,HostMemoryGB SQL01,HV1,72,256
 Name,OwnerNode,State SQL01,HV1,Offline
 Host,MemoryGB HV1,129
 END
+table bytes.csv Name,MemoryAssigned SQL01,51539607552
+says 2 "MemoryAssigned '51539607552' \(48 GiB\) " bytes.csv vms.csv hosts.csv
 table roles.csv Name,OwnerNode,GroupType BACKUP,HV4,VirtualMachine
 says 2 "IsClustered 'False' and roles.csv:2" standalone.csv hosts-spare.csv roles.csv
 table east.csv Host,MemoryGB,Site HV1,128,East

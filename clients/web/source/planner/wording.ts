@@ -20,7 +20,7 @@ const LABELS = new Map([
 const PHRASES: [RegExp, string][] = [
   [/^--(?:size|lose|patch): /gm, ''],
   [/; correct one, or if the rows are VMs, .*/g, '. Correct one, or say that the rows are VMs.'],
-  [/; correct one, or leave one out with --table .*/g, '. Keep only the right one.'],
+  [/; correct one, or leave one out with --table .*/g, '. Remove the list that is wrong.'],
   [/; correct one, or [^;]*--column .*/g, '. Correct one, or change how the columns are read.'],
   [/; --(?:table|column) .*=nothing.*/g, '.'],
   [/; (?:(?!; ).)*--(?:table|column) .*/g, '. Say under “What was read” what the rows and columns mean.'],
