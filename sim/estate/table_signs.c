@@ -161,7 +161,8 @@ bool table_lists_others(const struct planner_file *file, const struct estate_hea
          !may_have_sizes(file) && !names_unlisted_machine(file, header, names);
 }
 
-/* Two names of one host differ only in their spelling, or one is an address. */
+/* Two names of one host differ only in their spelling, or one is an address.  A cell with
+ * a space names no computer: "Server" can be the model. */
 size_t table_find_guests(const struct planner_file *file, const struct estate_header *header) {
   const struct estate_columns *machines = &header->as[ROWS_MACHINES];
   size_t own = header->as[ROWS_HOSTS].field[FIELD_NAME].column;
@@ -181,7 +182,8 @@ size_t table_find_guests(const struct planner_file *file, const struct estate_he
       planner_file_value(file, row, own, name);
       planner_file_value(file, row, column, other);
       different += !cell_is_missing(other) && strspn(other, "0123456789.") < strlen(other) &&
-                   !host_name_resembles(name, other) && !host_name_ends_alike(name, other);
+                   strchr(other, ' ') == NULL && !host_name_resembles(name, other) &&
+                   !host_name_ends_alike(name, other);
     }
     if (2 * different > file->row_count)
       return own == machines->field[FIELD_HOST].column ? column : own;

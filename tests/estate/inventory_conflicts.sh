@@ -57,6 +57,8 @@ table figures.csv Host,MemoryGB,Cluster HV1,128,CL1 HV2,128,CL1 HV3,128,CL1 CL1,
 says 2 "Host 'CL1': expected a host" vms.csv figures.csv
 says 2 'for VMs, use --column Hostname=name' vms-hostname.csv hosts.csv
 says 1 "$lacks_memory" vms-hostname.csv hosts.csv --column Hostname=name
+table models.csv Host,Server,MemoryGB 'HV1,Dell R650,128' 'HV2,Dell R650,128' 'HV3,Dell R750,128'
+says 1 "$lacks_memory" vms.csv models.csv
 table guests.csv Hostname,VMHost,State,MemoryGB DB02,HV1,Running,128
 says 2 'for VMs, use --column Hostname=name' vms.csv guests.csv hosts.csv
 

@@ -13,7 +13,13 @@ enum { FILES_MAX = 3, PATH_SIZE = 64 };
 
 static void import(const char *const *paths, size_t count, unsigned choice) {
   static struct estate estate;
-  const struct estate_options options = {.bandwidth = "10Gbit",
+  static const char *const kinds[] = {"", "vms", "hosts", "roles"};
+  char kind[PATH_SIZE + sizeof "=roles"], meaning[PATH_SIZE + sizeof ":#2=hoststate"];
+  (void)snprintf(kind, sizeof kind, "%s=%s", paths[0], kinds[choice >> 6]);
+  (void)snprintf(meaning, sizeof meaning, "%s:#2=hoststate", paths[0]);
+  const struct estate_options options = {.columns = {(choice & 32) != 0, {meaning}},
+                                         .tables = {choice >> 6 != 0, {kind}},
+                                         .bandwidth = "10Gbit",
                                          .place = (choice & 1) != 0,
                                          .anyway = (choice & 2) != 0,
                                          .host_memory = (choice & 4) != 0 ? UINT64_C(64) << 30 : 0,
