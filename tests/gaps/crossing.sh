@@ -20,7 +20,8 @@ only_listing() { with_rule 0 "$1"; }
 # It must fail for each of these gaps, and pass with what it has printed.
 cross() {
   expect "$1" '' "$2"
-  cp out failed
+  # A rehearsal prints its options as a part of its whole command.
+  { cat out && grep '^  wsfcsim rehearse ' out | grep -o -e "--allow-gap '[^']*'"; } >failed
   grep -E "^ *(--allow-gap |WSFCSIM_ALLOW_GAP=)'" failed >advice
   column 1 >names
   while read -r name; do

@@ -41,7 +41,7 @@ BeforeAll {
     $script:reasons = [ordered]@{
         'A report is a copy, which outlasts its run.' = '^Export-CauReport'
         'it takes texts, times or sessions' = '^(\w+-(Path|Date|TimeSpan|Sleep|PSSession|CimSession\w*|CimClass|Wsfcsim|Counter|' +
-        'ComputerInfo|WindowsFeature|WinEvent|NetIPAddress|ClusterFaultDomainXML)|mkdir|Invoke-Command|New-CimInstance)$'
+        'ComputerInfo|WindowsFeature|WinEvent|NetIPAddress|ClusterFaultDomainXML)|mkdir|(Invoke|Measure)-Command|New-CimInstance)$'
         'it takes hosts or their services, which cannot be removed' = '(^|\| )(\w+-(Computer|Service|\w*Connection|WSMan|DnsName|' +
         'HotFix|VMHost\w*)|Get-VMMigrationNetwork|(Add|Clear)-ClusterNode|Test-Cluster)( |$)'
         'the input only selects the cluster' = '(^|\| )(\w+-(Cluster|ClusterQuorum|ClusterFunctionalLevel|ClusterAvailableDisk|HealthFault)|' +
