@@ -219,18 +219,12 @@ void library_choice_free(struct library_choice *choice) {
 }
 
 bool library_choice_copy(const struct library_choice *choice, struct library_choice *own) {
-  const char *const from[] = {choice->scenario, choice->database};
-  char *to[2] = {NULL, NULL};
-  bool ok = true;
-  for (size_t i = 0; i < 2; i++) {
-    if (from[i] == NULL)
-      continue;
-    to[i] = malloc(strlen(from[i]) + 1);
-    ok = ok && to[i] != NULL;
-    if (to[i] != NULL)
-      strcpy(to[i], from[i]);
-  }
-  *own = (struct library_choice){.scenario = to[0], .database = to[1], .lab = choice->lab};
+  *own = (struct library_choice){
+      .scenario = choice->scenario != NULL ? text_duplicate(choice->scenario) : NULL,
+      .database = choice->database != NULL ? text_duplicate(choice->database) : NULL,
+      .lab = choice->lab};
+  bool ok = (own->scenario == NULL) == (choice->scenario == NULL) &&
+            (own->database == NULL) == (choice->database == NULL);
   if (!ok)
     library_choice_free(own);
   return ok;
