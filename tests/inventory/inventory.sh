@@ -22,6 +22,7 @@ mv out direct
 expect 1 '' grep -E 'default of import|a file share that never fails' direct
 expect 0 '^host CORPW2 memory=96GiB reserve=2GiB ' "$wsfcsim" import inventory.json --reserve 2GiB
 expect 0 '^vm "corp web" on CORPE2 memory=8GiB' "$wsfcsim" import inventory.json --place --anyway
+expect 0 '^vm corp-sql1 on CORPW2 memory=40GiB' "$wsfcsim" import inventory.json --place --anyway
 expect 2 'cluster OTHER: expected CORPHV' "$wsfcsim" import inventory.json --cluster OTHER
 
 # edited SED CODE PATTERN...: what import says after this change to the file

@@ -99,6 +99,8 @@ for threads in alone joined infinite timed lines; do
   expect 0 '' "$build/tests/listening_threads" $threads
   expect 0 '' "$wsfcsim" serve -- "$build/tests/listening_threads" $threads
 done
+expect 0 '^cancel: status 0$' env WSFCSIM_CLOCK=real "$build/tests/cancel_migration"
+expect 0 '^cancel: status 0$' "$wsfcsim" serve --clock real -- "$build/tests/cancel_migration"
 expect 0 '^cancel: status 0$' "$build/tests/cancel_migration"
 expect 0 '^cancel: status 0$' "$wsfcsim" serve -- "$build/tests/cancel_migration"
 expect 0 'SQL01 is on NODE2' env WSFCSIM_CLOCK=1000x "$move_vm" SQL01 NODE2

@@ -38,6 +38,7 @@ Test(question, studies) {
     const char *first;
     uint64_t outages, drains;
   } rows[] = {{{.lose = "each"}, 2, "HV 2 lost", 0, 0},
+              {{.lose = "HV01"}, 1, "HV01 lost", 1, 0},
               {{.lose = "HV 2"}, 1, "HV 2 lost", 0, 0},
               {{.lose = "any:2"}, 1, "HV 2+HV01 lost", 1, 0},
               {{.lose = "HV01", .hosts = "+0,+1"}, 2, "2 hosts, HV01 lost", 1, 0},
