@@ -198,13 +198,10 @@ static enum membership membership_of(const struct choice *choice,
 static void count_standalone(const struct estate_row *row, struct estate_standalone *standalone) {
   enum estate_field field = estate_has(row, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED;
   bool is_machine = row->source->columns.rows == ROWS_MACHINES;
-  char value[PLANNER_VALUE_ROOM];
-  uint64_t memory = 0;
-  estate_field(row, field, value);
   standalone->hosts += row->source->columns.rows == ROWS_HOSTS;
   standalone->machines += is_machine;
-  if (is_machine && size_read(value, &row->source->sizes[field], &memory) == NULL)
-    standalone->memory += memory;
+  if (is_machine)
+    standalone->memory += estate_optional_size(row, field, 0);
 }
 
 static void skip_rows(const struct choice *choice, const struct name_set sets[MEMBERSHIPS],

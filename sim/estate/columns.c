@@ -58,6 +58,10 @@ enum estate_field estate_columns_field(const struct estate_columns *columns, siz
   return FIELD_NONE;
 }
 
+bool estate_field_is_size(enum estate_field field) {
+  return field >= FIELD_MEMORY && field <= FIELD_RESERVE;
+}
+
 bool estate_field_is_host_state(enum estate_rows rows, enum estate_field field) {
   return (field >= FIELD_HOST_STATE && field <= FIELD_OUT_OF_SERVICE) ||
          (rows == ROWS_HOSTS && field == FIELD_STATE);
@@ -111,7 +115,7 @@ static bool is_other_than_counts(const struct planner_file *file, const struct h
 /* Returns false if the header is not the name with this index. */
 static bool match_name(const struct header *header, size_t index, size_t column,
                        struct estate_column *found) {
-  bool size = names[index].field >= FIELD_MEMORY && names[index].field <= FIELD_RESERVE;
+  bool size = estate_field_is_size(names[index].field);
   struct header_match match =
       header_match(header, names[index].name, size ? HEADER_BYTES : HEADER_NO_UNIT);
   *found = (struct estate_column){

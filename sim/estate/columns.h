@@ -102,6 +102,8 @@ bool estate_columns_have(const struct estate_columns *columns, enum estate_field
 /* The field that is read from this column, or FIELD_NONE. */
 enum estate_field estate_columns_field(const struct estate_columns *columns, size_t column);
 
+bool estate_field_is_size(enum estate_field field);
+
 /* Whether a field says if a host is up. */
 bool estate_field_is_host_state(enum estate_rows rows, enum estate_field field);
 

@@ -84,7 +84,7 @@ static void quote_with_size(struct estate_cell cell, struct text *text) {
   char value[PLANNER_VALUE_ROOM];
   uint64_t bytes = 0;
   quote_cell(cell, text);
-  if (cell.column == COLUMN_NONE || field < FIELD_MEMORY || field > FIELD_RESERVE ||
+  if (cell.column == COLUMN_NONE || !estate_field_is_size(field) ||
       cell.source->sizes[field].unit != UNIT_BYTES)
     return;
   planner_file_value(cell.source->file, cell.row, cell.column, value);

@@ -95,32 +95,10 @@ bool estate_sort_hosts(struct estate *estate) {
   return true;
 }
 
-static int compare_names(const void *left, const void *right) {
-  return strcmp(*(char *const *)left, *(char *const *)right);
-}
-
-/* Returns false if memory runs out. */
-static bool sort_names(struct string_list *names) {
-  struct string_list sorted = {0};
-  char **vector = string_list_vector(names);
-  size_t count = 0;
-  if (vector == NULL)
-    return false;
-  while (vector[count] != NULL)
-    count++;
-  qsort((void *)vector, count, sizeof *vector, compare_names);
-  for (size_t i = 0; i < count; i++)
-    string_list_add(&sorted, vector[i]);
-  free((void *)vector);
-  string_list_free(names);
-  *names = sorted;
-  return !sorted.items.failed;
-}
-
 bool estate_sort(struct estate *estate) {
   if (!estate_sort_hosts(estate))
     return false;
-  if (!sort_names(&estate->left_out) || !sort_names(&estate->left_out_running))
+  if (!string_list_sort(&estate->left_out) || !string_list_sort(&estate->left_out_running))
     return estate_fail(estate, "out of memory");
   qsort(estate->machines, estate->machine_count, sizeof *estate->machines, compare_machines);
   return true;

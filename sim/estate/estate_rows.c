@@ -127,6 +127,16 @@ uint64_t estate_optional_count(const struct estate_row *row, enum estate_field f
   return count <= UINT16_MAX ? count : 0;
 }
 
+uint64_t estate_optional_size(const struct estate_row *row, enum estate_field field,
+                              uint64_t otherwise) {
+  char value[PLANNER_VALUE_ROOM];
+  uint64_t bytes = 0;
+  estate_field(row, field, value);
+  return value[0] != '\0' && size_read(value, &row->source->sizes[field], &bytes) == NULL
+             ? bytes
+             : otherwise;
+}
+
 bool estate_size(const struct estate_row *row, enum estate_field field, uint64_t *bytes) {
   char value[PLANNER_VALUE_ROOM];
   uint64_t size = 0;

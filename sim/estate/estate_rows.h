@@ -98,6 +98,10 @@ uint64_t estate_optional_count(const struct estate_row *row, enum estate_field f
 /* The same for a whole number of any size. */
 uint64_t estate_optional_number(const struct estate_row *row, enum estate_field field);
 
+/* A size in such a column, or `otherwise` if the cell has anything else. */
+uint64_t estate_optional_size(const struct estate_row *row, enum estate_field field,
+                              uint64_t otherwise);
+
 /* Adds the note "WHAT: A, B, C and 2 more", unless the list is empty.  Returns its length. */
 size_t estate_note_names(struct estate *estate, const char *what, const struct string_list *names);
 
@@ -205,9 +209,9 @@ bool estate_failed_role_counts(const struct estate *estate, bool has_failed);
 /* SCVMM calls the role of web1 "SCVMM web1 Resources".  Other names stay as they are. */
 void estate_name_machine_of_role(char name[PLANNER_VALUE_ROOM]);
 
-/* Records a guess about "A is" or "A, B and 3 more are", unless the list is empty. */
+/* Records a guess about "A is" or "A, B and 3 more are", unless the list is empty.  Sorts it. */
 void estate_guess_about_names(struct estate *estate, enum estate_guess guess,
-                              const struct string_list *names);
+                              struct string_list *names);
 
 /* Records a VM whose memory size is unknown. */
 void estate_leave_out(struct estate *estate, const char *name, bool is_off, bool has_failed);

@@ -4,7 +4,6 @@
 #include "sim/scenario/language/default_pool.h"
 #include <stdarg.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 static const struct {
@@ -32,29 +31,23 @@ void estate_guess_about(struct estate *estate, enum estate_guess guess, const ch
   write_guess(guess, subject, &estate->doubts);
 }
 
-static int compare_named(const void *left, const void *right) {
-  return strcmp(*(char *const *)left, *(char *const *)right);
-}
-
 /* The first names in the alphabet stand for all, whichever rows they have. */
 void estate_guess_about_names(struct estate *estate, enum estate_guess guess,
-                              const struct string_list *names) {
+                              struct string_list *names) {
   enum { NAMES_IN_CAUTION = 3 };
   struct text subject = {0};
-  char **sorted = string_list_vector(names);
   size_t count = 0;
-  while (sorted != NULL && sorted[count] != NULL)
-    count++;
-  if (count > 0)
-    qsort((void *)sorted, count, sizeof *sorted, compare_named);
-  for (size_t i = 0; i < count && i < NAMES_IN_CAUTION; i++)
-    text_format(&subject, "%s%s", i == 0 ? "" : i + 1 == count ? " and " : ", ", sorted[i]);
+  bool is_sorted = string_list_sort(names);
+  for (const char *name = NULL; (name = string_list_next(names, name)) != NULL; count++) {
+    const char *joint = string_list_next(names, name) == NULL ? " and " : ", ";
+    if (count < NAMES_IN_CAUTION)
+      text_format(&subject, "%s%s", count == 0 ? "" : joint, name);
+  }
   if (count > NAMES_IN_CAUTION)
     text_format(&subject, " and %zu more", count - NAMES_IN_CAUTION);
   if (count > 0)
     estate_guess_about(estate, guess, "%s %s", text_get(&subject), count == 1 ? "is" : "are");
-  estate->doubts.failed = estate->doubts.failed || sorted == NULL || subject.failed;
-  free((void *)sorted);
+  estate->doubts.failed = estate->doubts.failed || !is_sorted || subject.failed;
   text_free(&subject);
 }
 

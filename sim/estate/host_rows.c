@@ -77,20 +77,12 @@ static void read_own_row(const struct estate_row *row, struct listed_host *liste
   listed->tables = estate_table_bit(row);
 }
 
-/* 0 if the cell has no size. */
-static uint64_t size_or_zero(const struct estate_row *row, enum estate_field field) {
-  char value[PLANNER_VALUE_ROOM];
-  uint64_t bytes = 0;
-  estate_field(row, field, value);
-  return size_read(value, &row->source->sizes[field], &bytes) == NULL ? bytes : 0;
-}
-
 static void read_row_of_machine(const struct estate_row *row, struct listed_host *listed) {
   uint64_t count = estate_optional_count(row, FIELD_HOST_PROCESSORS);
   if (count <= item_definition(HW_HOST_PROCESSORS)->maximum)
     listed->host.processors = stated_count(count);
   facts_add_cell(&listed->facts, estate_cell_of(row, FIELD_HOST_MEMORY), FIELD_MEMORY,
-                 stated_count(size_or_zero(row, FIELD_HOST_MEMORY)));
+                 stated_count(estate_optional_size(row, FIELD_HOST_MEMORY, 0)));
   read_condition(row, listed);
 }
 
@@ -191,9 +183,9 @@ static void take_host_row(struct host_joining *joining, const struct estate_row 
 static void drop_memory_used(struct estate_reading *reading, struct estate_source *source) {
   for (struct estate_row row = {reading, source, 0};
        estate_has(&row, FIELD_HOST_MEMORY) && row.index < source->file->row_count; row.index++) {
-    uint64_t of_host = size_or_zero(&row, FIELD_HOST_MEMORY);
-    uint64_t of_machine =
-        size_or_zero(&row, estate_has(&row, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED);
+    uint64_t of_host = estate_optional_size(&row, FIELD_HOST_MEMORY, 0);
+    uint64_t of_machine = estate_optional_size(
+        &row, estate_has(&row, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED, 0);
     if (source->skipped[row.index] || of_host == 0 || of_host > of_machine + of_machine / 32)
       continue;
     text_format(&reading->estate->notes,
@@ -226,7 +218,7 @@ static void take_hosts_of_machines(struct host_joining *joining) {
     estate_field(&row, FIELD_HOST, host);
     row.source->skipped[row.index] = host[0] != '\0' && cell_is_missing(machine) &&
                                      strlen(machine) < 2 &&
-                                     size_or_zero(&row, FIELD_HOST_MEMORY) > 0;
+                                     estate_optional_size(&row, FIELD_HOST_MEMORY, 0) > 0;
   }
 }
 

@@ -77,15 +77,6 @@ static void read_virtual_processors(const struct estate_row *row, struct listed_
     facts_add_cell(&listed->facts, cell, FIELD_PROCESSORS, count < most ? count : most);
 }
 
-static uint64_t read_disk(const struct estate_row *row) {
-  char value[PLANNER_VALUE_ROOM];
-  uint64_t bytes = 0;
-  estate_field(row, FIELD_DISK, value);
-  return value[0] != '\0' && size_read(value, &row->source->sizes[FIELD_DISK], &bytes) == NULL
-             ? bytes
-             : ESTATE_UNSAID;
-}
-
 static void read_machine_row(const struct estate_row *row, struct listed_machine *listed) {
   bool is_only_size = !row->source->columns.has_startup && !estate_has(row, FIELD_ASSIGNED);
   char value[PLANNER_VALUE_ROOM];
@@ -98,7 +89,7 @@ static void read_machine_row(const struct estate_row *row, struct listed_machine
   }
   uint64_t assigned = read_size(row, FIELD_ASSIGNED, FIELD_ASSIGNED, listed);
   uint64_t size = read_size(row, FIELD_MEMORY, is_only_size ? FIELD_MEMORY : FIELD_STARTUP, listed);
-  listed->disk_in_table = read_disk(row);
+  listed->disk_in_table = estate_optional_size(row, FIELD_DISK, ESTATE_UNSAID);
   read_demand(row, listed);
   read_dynamic_memory(row, assigned > 0 && size > 0 && assigned != size, listed);
   if (assigned == 0 && size == 0 && !listed->has_wrong_memory)

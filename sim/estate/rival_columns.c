@@ -66,7 +66,7 @@ static struct size_reading sizes_of_rival(const struct estate_source *source,
 static uint64_t value_in_cell(const char *text, enum estate_field field,
                               const struct size_reading *sizes) {
   uint64_t value = ESTATE_UNSAID;
-  if (field >= FIELD_MEMORY && field <= FIELD_RESERVE)
+  if (estate_field_is_size(field))
     return size_read(text, sizes, &value) == NULL ? value : ESTATE_UNSAID;
   if (field == FIELD_STATE || field == FIELD_CLUSTERED)
     (void)cell_word_find(field == FIELD_STATE ? WORD_STATE : WORD_BOOLEAN, text, &value);
@@ -85,7 +85,7 @@ static bool cells_agree(const struct estate_row *row, const struct rival_column 
   if (value == ESTATE_UNSAID || other == ESTATE_UNSAID)
     return !is_twin(row->source, rival) || host_name_matches(text, rival_text) ||
            (cell_is_missing(text) && cell_is_missing(rival_text));
-  if (rival->field < FIELD_MEMORY || rival->field > FIELD_RESERVE)
+  if (!estate_field_is_size(rival->field))
     return value == other;
   bool is_rounded = (sizes->unit == UNIT_GIB) != (rival_sizes->unit == UNIT_GIB);
   return facts_sizes_agree(value, other) ||
@@ -95,7 +95,7 @@ static bool cells_agree(const struct estate_row *row, const struct rival_column 
 /* The states of a host are aspects, such as its power and its connection: see host_state.c. */
 static void compare_rival(struct estate_reading *reading, const struct estate_source *source,
                           const struct rival_column *rival) {
-  bool is_size = rival->field >= FIELD_MEMORY && rival->field <= FIELD_RESERVE;
+  bool is_size = estate_field_is_size(rival->field);
   if (!estate_columns_have(&source->columns, rival->field) ||
       estate_field_is_host_state(source->columns.rows, rival->field))
     return;

@@ -41,7 +41,7 @@ bool facts_contradict(const struct stated_facts *facts, const struct stated_fact
                       struct contradiction *found) {
   for (const struct stated_fact *fact = facts->items; fact < facts->items + facts->count; fact++) {
     const struct stated_fact *other = facts_find(others, fact->field);
-    bool is_size = fact->field >= FIELD_MEMORY && fact->field <= FIELD_RESERVE;
+    bool is_size = estate_field_is_size(fact->field);
     if (other == NULL ||
         (is_size ? facts_sizes_agree(fact->value, other->value) : fact->value == other->value))
       continue;

@@ -30,6 +30,27 @@ char **string_list_vector(const struct string_list *list) {
   return vector;
 }
 
+static int compare_listed_strings(const void *left, const void *right) {
+  return strcmp(*(char *const *)left, *(char *const *)right);
+}
+
+bool string_list_sort(struct string_list *list) {
+  struct string_list sorted = {0};
+  char **vector = string_list_vector(list);
+  size_t count = 0;
+  if (vector == NULL)
+    return false;
+  while (vector[count] != NULL)
+    count++;
+  qsort((void *)vector, count, sizeof *vector, compare_listed_strings);
+  for (size_t i = 0; i < count; i++)
+    string_list_add(&sorted, vector[i]);
+  free((void *)vector);
+  string_list_free(list);
+  *list = sorted;
+  return !sorted.items.failed;
+}
+
 char *string_list_cut(char **rest) {
   char *piece = *rest + strspn(*rest, ","), *end = piece + strcspn(piece, ",");
   *rest = end + (*end != '\0');

@@ -19,6 +19,10 @@ void string_list_join(const struct string_list *list, struct text *out);
  * out, or did while the list grew. */
 char **string_list_vector(const struct string_list *list);
 
+/* Sorts the strings by their bytes.  Returns false if memory runs out, or did while the list grew.
+ */
+bool string_list_sort(struct string_list *list);
+
 /* Cuts the next piece that is not empty out of a text with commas, and moves `rest` behind it.
  * Returns NULL after the last.  Unlike strtok(), it disturbs no loop of the calling program. */
 char *string_list_cut(char **rest);
