@@ -5,6 +5,7 @@
 #include "sim/library/library_cluster.h"
 #include "sim/library/program_line.h"
 #include "sim/library/wsfcsim.h"
+#include "sim/remote/calling_thread.h"
 #include "sim/scenario/assertion_note.h"
 #include <stdio.h>
 #include <string.h>
@@ -51,25 +52,40 @@ static DWORD run_one_line(const char *line) {
     (void)fail_with_reason(status, line,
                            answer.line.ok ? text_get(&answer.line.output) : answer.line.error);
   }
+  int cancel_state = DEFER_CANCEL();
   assertion_note_print(line, &answer.line.typed.note);
+  RESUME_CANCEL(cancel_state);
   remote_answer_free(&answer);
   return status;
 }
 
+/* `one` is room for a line. */
+static DWORD run_lines(const char *line, struct text *one) {
+  DWORD status = WIN32_SUCCESS;
+  for (; *line != '\0' && status == WIN32_SUCCESS; line += strspn(line, "\r\n")) {
+    size_t length = strcspn(line, "\r\n");
+    text_clear(one);
+    text_add_n(one, line, length);
+    status = one->failed ? fail_with_reason(WIN32_NOT_ENOUGH_MEMORY, "", "out of memory")
+                         : run_one_line(text_get(one));
+    line += length;
+  }
+  return status;
+}
+
+static void free_cancelled_line(void *one) {
+  text_free(one);
+}
+
 DWORD WINAPI WsfcsimRun(const char *line) {
   struct text one = {.bytes = NULL};
-  DWORD status = WIN32_SUCCESS;
+  volatile DWORD status = WIN32_SUCCESS; /* ON_CANCEL_BEGIN may use setjmp() */
   reason[0] = '\0';
   if (line == NULL || line[strspn(line, " \t\r\n")] == '\0')
     return fail_with_reason(WSFCSIM_INVALID_LINE, "", "expected a command");
-  for (; *line != '\0' && status == WIN32_SUCCESS; line += strspn(line, "\r\n")) {
-    size_t length = strcspn(line, "\r\n");
-    text_clear(&one);
-    text_add_n(&one, line, length);
-    status = one.failed ? fail_with_reason(WIN32_NOT_ENOUGH_MEMORY, "", "out of memory")
-                        : run_one_line(text_get(&one));
-    line += length;
-  }
+  ON_CANCEL_BEGIN(free_cancelled_line, &one);
+  status = run_lines(line, &one);
+  ON_CANCEL_END();
   text_free(&one);
   return status;
 }

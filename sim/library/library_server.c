@@ -103,6 +103,7 @@ void library_server_command(const char *line, const struct line_watcher *watcher
                            watcher, answer);
     return;
   }
+  int cancel_state = DEFER_CANCEL();
   struct lab *lab = words.count == 2 ? lab_read(words.word[1].text, error) : NULL;
   if (lab != NULL)
     remote_start_lab(lab, answer);
@@ -111,6 +112,7 @@ void library_server_command(const char *line, const struct line_watcher *watcher
   if (answer->line.ok)
     library_gaps_set_lab(true);
   lab_free(lab);
+  RESUME_CANCEL(cancel_state);
 }
 
 static uint32_t status_of(const struct remote_answer *answer) {

@@ -1,6 +1,7 @@
 #include "sim/remote/remote_lines.h"
 #include "model/state/status.h"
 #include "sim/labs/lab_description.h"
+#include "sim/remote/calling_thread.h"
 #include "sim/remote/remote_clusapi.h"
 #include "sim/remote/remote_connection.h"
 #include "sim/scenario/cmdlets/cluster/cluster_log_output.h"
@@ -80,10 +81,12 @@ void remote_request_watched(enum remote_request kind, uint32_t flags, const char
   struct text again = {0};
   exchange_line(kind, flags, text, watcher, answer);
   if (!write_files(answer, &again)) {
+    int cancel_state = DEFER_CANCEL();
     text_format(&again, "\n%s", text);
     remote_answer_free(answer);
     exchange_line(kind, flags | REQUEST_FILE_ERRORS, again.failed ? text : again.bytes, watcher,
                   answer);
+    RESUME_CANCEL(cancel_state);
   }
   text_free(&again);
 }
@@ -124,12 +127,14 @@ static void send_file(enum remote_request kind, struct text *text, const char *p
 void remote_load_file(const char *path, struct remote_answer *answer) {
   struct scenario_file file;
   char error[REMOTE_ERROR_SIZE];
+  int cancel_state = DEFER_CANCEL();
   *answer = (struct remote_answer){0};
   if (scenario_file_read(path, &file, error, sizeof error))
     send_file(REQUEST_LOAD, &(struct text){0}, path, &file, answer);
   else
     remote_answer_fail(answer, WIN32_INVALID_DATA, "%s", error);
   scenario_file_free(&file);
+  RESUME_CANCEL(cancel_state);
 }
 
 void remote_start_lab(const struct lab *lab, struct remote_answer *answer) {
@@ -157,9 +162,12 @@ bool remote_lab_standing(struct remote_standing *standing) {
   return frame_is_consumed(&reader) && strpbrk(standing->name, "/\\") == NULL;
 }
 
+/* The call that met the gaps has had its effect, so its thread must not be cancelled here. */
 void remote_add_gaps(const char *lines) {
   struct remote_answer answer;
+  int cancel_state = DEFER_CANCEL();
   remote_request(REQUEST_ADD_GAPS, 0, lines, &answer);
+  RESUME_CANCEL(cancel_state);
   remote_answer_free(&answer);
 }
 

@@ -71,6 +71,10 @@ static void pause_between_polls(void) {
 
 static void poll_at_once(void) {}
 
+static void run_a_line(void) {
+  REQUIRE(WsfcsimRun("check node NODE1 State Up") == 0);
+}
+
 static void wait_for_event(void) {
   HANDLE event = NULL;
   REQUIRE(GetNotifyEventHandle(port, &event) == ERROR_SUCCESS || is_stopping);
@@ -288,9 +292,13 @@ struct choice {
   void (*function)(void);
 };
 
-static const struct choice agents[] = {
-    {"listener", listen_for_ever}, {"timed", listen_for_a_minute}, {"poller", pause_between_polls},
-    {"spinner", poll_at_once},     {"event", wait_for_event},      {NULL, NULL}};
+static const struct choice agents[] = {{"listener", listen_for_ever},
+                                       {"timed", listen_for_a_minute},
+                                       {"poller", pause_between_polls},
+                                       {"spinner", poll_at_once},
+                                       {"event", wait_for_event},
+                                       {"checker", run_a_line},
+                                       {NULL, NULL}};
 
 static const struct choice endings[] = {{"return", clean_up},
                                         {"agent-stays", leave_agent_running},

@@ -5,8 +5,9 @@
 set -u
 here=$(cd "$(dirname "$0")" && pwd)
 
-# ASan keeps the stack of a cancelled thread poisoned, and then reports its own clean-up of that thread.
-export ASAN_OPTIONS="use_sigaltstack=0:${ASAN_OPTIONS-}"
+# ASan does not see that pthread_cancel() unwinds frames.  It leaves their guards on the stack, and then reports its own
+# use of that memory.  With this option the guarded variables lie elsewhere, and ASan checks more.
+export ASAN_OPTIONS="detect_stack_use_after_return=1:${ASAN_OPTIONS-}"
 
 # run_once NUMBER ROUTE AGENT PLACE ENDING
 run_once() {
@@ -52,6 +53,7 @@ shapes() {
     echo "served listener process $ending"
   done
   printf 'served %s process return\n' timed poller spinner event
+  printf '%s checker thread cancel\n' linked served
   # With a server, a call allocates memory, so exit() in a signal handler is not safe there.
   printf 'linked %s thread signal-in-call\n' listener poller
 }

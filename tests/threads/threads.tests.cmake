@@ -22,7 +22,7 @@ only_for(program wrapper_library later_library agent_test)
 
 add_test(NAME agent_shapes COMMAND sh ${threads}/shapes.sh ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/agent_shapes 2)
 add_test(NAME agent_endings
-  COMMAND sh ${threads}/shapes.sh ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/agent_endings 1 "^linked listener|process return")
+  COMMAND sh ${threads}/shapes.sh ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/agent_endings 1 "^linked listener|process return|thread cancel")
 set_tests_properties(agent_shapes agent_endings PROPERTIES LABELS "program" TIMEOUT 900)
 
 add_executable(late_writes ${threads}/late_writes.c)
