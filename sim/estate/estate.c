@@ -55,6 +55,7 @@ static bool take_rows(struct estate_reading *reading) {
     guess_unread_column(reading, ROWS_MACHINES, FIELD_RULES);
     guess_unread_column(reading, ROWS_GROUPS, FIELD_RULES);
     guess_unread_column(reading, ROWS_MACHINES, FIELD_RESTART_PRIORITY);
+    estate_doubt_unread_sizes(reading);
     estate_doubt_unread_trouble(reading);
     estate_doubt_refuting_columns(reading);
     estate_convert(reading);

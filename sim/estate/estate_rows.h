@@ -168,6 +168,10 @@ bool estate_check_nodes(struct estate_reading *reading);
 /* Adds a doubt for each host that counts as up, although what is not read calls it down. */
 void estate_doubt_unread_trouble(struct estate_reading *reading);
 
+/* Adds a doubt for each table or column that is not read, but suggests more VMs or smaller hosts.
+ */
+void estate_doubt_unread_sizes(struct estate_reading *reading);
+
 /* Adds a doubt for each column whose values can refute a verdict. */
 void estate_doubt_refuting_columns(struct estate_reading *reading);
 

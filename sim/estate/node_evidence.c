@@ -23,11 +23,20 @@ static void add_host_of(const struct estate_row *row, struct name_set *set) {
   name_set_add_host(set, host);
 }
 
+/* SCVMM and vCenter leave the cluster empty for the VMs of a standalone host. */
+static bool is_in_no_cluster(const struct estate_row *row) {
+  char cluster[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_CLUSTER, cluster);
+  return estate_has(row, FIELD_CLUSTER) && cluster[0] == '\0' &&
+         row->reading->estate->clusters.items.used > 0;
+}
+
 static bool find_hosts_in_use(struct estate_reading *reading, struct hosts_in_use *used) {
   for (const struct listed_machine *listed = reading->machines;
        listed < reading->machines + reading->machine_count; listed++) {
     bool is_clustered =
-        listed->built == NAME_INDEX_NONE || reading->estate->machines[listed->built].clustered;
+        (listed->built == NAME_INDEX_NONE || reading->estate->machines[listed->built].clustered) &&
+        !is_in_no_cluster(&listed->host_row);
     add_host_of(&listed->host_row, is_clustered ? &used->with_role : &used->with_machine);
   }
   for (struct estate_row row = {.reading = reading}; estate_next_row(&row, ROWS_GROUPS);)

@@ -141,6 +141,27 @@ static void take_units_row(struct estate_reading *reading, struct estate_source 
   }
 }
 
+/* A remark between two hosts, such as "Standalone hosts" or "Site B", sets those below it apart.
+ * Between VMs, most are about applications. */
+static void doubt_heading(struct estate_reading *reading, const struct estate_source *source) {
+  char name[PLANNER_VALUE_ROOM], heading[PLANNER_VALUE_ROOM] = "";
+  bool has_begun = false;
+  for (struct estate_row row = {reading, source, 0}; row.index < source->file->row_count;
+       row.index++) {
+    if (!source->skipped[row.index] && heading[0] != '\0') {
+      estate_guess_about(reading->estate, GUESSED_HEADING, "%s", heading);
+      return;
+    }
+    has_begun = has_begun || !source->skipped[row.index];
+    if (!has_begun || !source->skipped[row.index] || has_memory(&row))
+      continue;
+    estate_field(&row, FIELD_NAME, name);
+    if (name[0] != '\0' &&
+        (source->columns.rows == ROWS_HOSTS || header_contains(name, "cluster standalone")))
+      memcpy(heading, name, sizeof heading);
+  }
+}
+
 void estate_skip_summaries(struct estate_reading *reading, struct estate_source *source) {
   size_t end = source->file->row_count;
   bool has_total = false;
@@ -152,4 +173,6 @@ void estate_skip_summaries(struct estate_reading *reading, struct estate_source 
     has_total = has_total || has_memory(&(struct estate_row){reading, source, end - 1});
   if (end > 1 && !has_total)
     (void)skip(reading, source, end - 1, true);
+  if (!estate_places(reading->estate->options) || source->columns.rows == ROWS_HOSTS)
+    doubt_heading(reading, source);
 }

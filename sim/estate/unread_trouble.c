@@ -10,7 +10,8 @@
 #define BETWEEN_WORDS " \t\r\n,;:!?()[]/\"'"
 
 /* Parts of headers, as for header_contains(): about a host as a whole, or about something on it. */
-#define HEADERS_OF_STATES "state$ status$ health condition zustand ^ping ^power$ lifecycle"
+#define HEADERS_OF_STATES   "state$ status$ health condition zustand ^ping ^power$ lifecycle clussvc"
+#define HEADERS_OF_PURPOSES "^role ^rolle purpose zweck ^function ^funktion"
 #define HEADERS_OF_PARTS                                                                           \
   "job backup patch update licen warranty garantie certificate compliance ntp agent adapter ^nic " \
   "interface linkspeed ^port switch ^service$ servicename ^dienst scenario szenario"
@@ -33,13 +34,17 @@ static bool calls_down(const char *header, const char *cell) {
                                           "inmaintenance maintenancemode drained decommission "
                                           "retired"))
     return true;
+  if (strspn(cell, "123456789") > 0 &&
+      header_contains(header, "^retired ^decommissioned ^stillgelegt"))
+    return true; /* the date */
   if (cell_is_missing(cell) || cell[strspn(cell, "-0123456789")] == '\0')
     return false;
   if (header_contains(header, HEADERS_OF_STATES) && host_state_of_word(cell, &state))
     return state != ESTATE_HOST_UP;
   return (cell_mentions(WORD_TROUBLE, cell, BETWEEN_WORDS ".") ||
           header_contains(cell, "notresponding poweredoff switchedoff turnedoff outofservice "
-                                "auserbetrieb ausserbetrieb")) &&
+                                "auserbetrieb ausserbetrieb notincluster notinthecluster "
+                                "notclustered unclustered nonclustered nichtimcluster")) &&
          !cell_mentions(WORD_SUPPOSING, cell, BETWEEN_WORDS);
 }
 
@@ -96,9 +101,39 @@ static void doubt_host(struct trouble_search *search, size_t host, const char *h
     estate_guess_about(estate, GUESSED_UNREAD_STATE, "a remark in %s calls %s", file->path, name);
 }
 
+/* Returns HV3 for "Note: HV3 has only 48 GB", but no host for "Exported from HV3" or "HV3 (2 VMs)".
+ */
+static size_t subject_of_sentence(const struct estate *estate, const char *text) {
+  size_t host = NAME_INDEX_NONE;
+  do {
+    char word[PLANNER_VALUE_ROOM];
+    text += strspn(text, "*#-" BETWEEN_WORDS);
+    size_t length = strcspn(text, BETWEEN_WORDS);
+    (void)snprintf(word, sizeof word, "%.*s", (int)length, text);
+    host = estate_find_host(estate, word);
+    text += length;
+  } while (host == NAME_INDEX_NONE && *text == ':');
+  const char *rest = text + strspn(text, ":- ");
+  bool is_sentence = strchr(rest, ' ') != NULL && strchr(BETWEEN_WORDS, *rest) == NULL;
+  return is_sentence && host_in_text(estate, rest) == NAME_INDEX_NONE ? host : NAME_INDEX_NONE;
+}
+
+/* No list has all words for trouble.  But people seldom write a remark about a healthy host. */
+static void search_sentence(struct trouble_search *search, const char *text) {
+  struct estate *estate = search->reading->estate;
+  size_t host = subject_of_sentence(estate, text);
+  if (host == NAME_INDEX_NONE || search->is_doubted[host] ||
+      estate->hosts[host].state != ESTATE_HOST_UP)
+    return;
+  search->is_doubted[host] = true;
+  estate_guess_about(estate, GUESSED_REMARK, "%s in %s", estate->hosts[host].listed,
+                     search->source->file->path);
+}
+
 static void search_text(struct trouble_search *search, const char *text) {
   if (calls_down("", text))
     doubt_host(search, host_in_text(search->reading->estate, text), NULL);
+  search_sentence(search, text);
 }
 
 /* Under a header or in a sheet such as "Broken hosts", a name is enough. */
@@ -116,11 +151,13 @@ static void search_column(struct trouble_search *search, size_t column) {
     planner_file_value(file, row, column, cell);
     if (lists_trouble && !source->skipped[row])
       doubt_host(search, host_in_text(estate, cell), header);
-    if (source->skipped[row] || !calls_down(header, cell))
-      continue;
-    doubt_host(search, host_in_text(estate, cell), header);
-    doubt_host(search, host_in_text(estate, header), header);
-    doubt_host(search, host_of_row(search, row, header), header);
+    if (!source->skipped[row] && calls_down(header, cell)) {
+      doubt_host(search, host_in_text(estate, cell), header);
+      doubt_host(search, host_in_text(estate, header), header);
+      doubt_host(search, host_of_row(search, row, header), header);
+    }
+    if (source->use == TABLE_UNKNOWN && file->column_count == 1)
+      search_sentence(search, cell);
   }
 }
 
@@ -136,7 +173,7 @@ static size_t count_rows_with(const struct estate_source *source, size_t column,
   return count;
 }
 
-/* No list has all words for trouble.  But a host in trouble has another state than most hosts. */
+/* A host in trouble has another state than most hosts, and one outside the cluster another role. */
 static void search_odd_states(struct trouble_search *search, size_t column) {
   const struct estate_source *source = search->source;
   struct estate *estate = search->reading->estate;
@@ -183,25 +220,6 @@ static bool is_searched(const struct estate_source *source, size_t column) {
           header_contains(header, "host node " HEADERS_OF_NOTES));
 }
 
-/* A measured use is no size of a VM or host. */
-static void doubt_unread_sizes(struct estate *estate, const struct planner_file *file) {
-  for (size_t column = 0; column < file->column_count && file->row_count > 0; column++) {
-    const char *header = file->format->column(file, column);
-    char cell[PLANNER_VALUE_ROOM];
-    if (!table_header_suggests_memory(header) ||
-        header_contains(header,
-                        "% percent usage used util peak average avg cost price sumof summevon"))
-      continue;
-    for (size_t row = 0; row < file->row_count; row++) {
-      planner_file_value(file, row, column, cell);
-      if (strspn(cell, "123456789") == 0)
-        continue;
-      estate_guess_about(estate, GUESSED_UNREAD_SIZES, "%s", file->path);
-      return;
-    }
-  }
-}
-
 static void search_table(struct trouble_search *search) {
   const struct estate_source *source = search->source;
   const struct planner_file *file = source->file;
@@ -212,7 +230,8 @@ static void search_table(struct trouble_search *search) {
       continue;
     search_column(search, column);
     if (source->columns.rows == ROWS_HOSTS &&
-        header_contains(file->format->column(file, column), HEADERS_OF_STATES))
+        header_contains(file->format->column(file, column),
+                        HEADERS_OF_STATES " " HEADERS_OF_PURPOSES))
       search_odd_states(search, column);
   }
   search_remarks(search);
@@ -221,10 +240,7 @@ static void search_table(struct trouble_search *search) {
 void estate_doubt_unread_trouble(struct estate_reading *reading) {
   struct trouble_search search = {.reading = reading};
   for (search.source = reading->sources;
-       search.source < reading->sources + reading->estate->file_count; search.source++) {
-    if (search.source->use == TABLE_UNKNOWN)
-      doubt_unread_sizes(reading->estate, search.source->file);
+       search.source < reading->sources + reading->estate->file_count; search.source++)
     if (search.source->use != TABLE_UNSEEN && !reading->estate->options->vms_only)
       search_table(&search);
-  }
 }

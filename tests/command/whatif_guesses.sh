@@ -49,6 +49,10 @@ input_for() {
   UNREAD_STATE) hosts Host,MemoryGB,Health H1,128,Broken H2,128,OK ;;
   ODD_STATE) hosts Host,MemoryGB,Ping H1,128,Success H2,128,TimedOut H3,128,Success ;;
   UNREAD_SIZES) echo "$root/tests/vectors/inventories/unread-sizes.xlsx" ;;
+  REMARK) hosts Host,MemoryGB H1,128 H2,128 'H2 has only 48 GB,' ;;
+  HEADING) hosts Host,MemoryGB H1,128 'Second site,' H2,128 ;;
+  SMALLER) hosts 'Host,MemoryGB,Usable RAM' H1,128,124 H2,128,48 ;;
+  RESOURCE) table resources.csv Name,OwnerGroup 'Virtual Machine Z,Z' && echo one-off.csv hosts-2.csv resources.csv ;;
   NO_NODE) hosts Host,MemoryGB H1,128 H2,128 H3,128 ;;
   NO_ROLE) table groups.csv Name,OwnerNode A,H1 && echo one-off.csv hosts-2.csv groups.csv ;;
   UNREACHABLE) hosts Host,MemoryGB,Status H1,128,NotResponding H2,128,Up ;;

@@ -172,6 +172,57 @@ says 0 'Caution: a remark in remark.csv calls HV3 unavailable' three-vms.csv rem
 says 0 'Caution: notes.xlsx\[Notes\] calls HV3 unavailable' notes.xlsx
 says 0 'Caution: unread-sizes.xlsx\[Neu\] is not read, although it seems to list memory' unread-sizes.xlsx
 
+for column in 'Notes,,not in the cluster' Typ,Knoten,Einzelhost Retired,,2026-11-01 ClusSvc,Running,Stopped; do
+  rest=${column#*,}
+  third "${column%%,*}" "${rest%,*}" "${rest#*,}"
+  says 0 "Caution: the column '.*' calls HV3 unavailable" three-vms.csv third.csv
+done
+third Role 'Cluster node' 'Backup server'
+says 0 "the 'Role' of HV3 is 'Backup server', unlike" three-vms.csv third.csv
+third 'Im Cluster' ja nein
+says 1 '^Not N\+1' three-vms.csv third.csv
+
+# A remark about one host, in whichever words.
+for remark in 'HV3 will be replaced next week' '* HV3 has only 48 GB' 'Achtung: HV3 wird abgebaut'; do
+  { echo "$remark" && cat hosts.csv; } >title.csv
+  says 0 'Caution: a remark about HV3 in title.csv is not read' three-vms.csv title.csv
+  { cat hosts.csv && echo "$remark,"; } >remark.csv
+  says 0 'Caution: a remark about HV3 in remark.csv is not read' three-vms.csv remark.csv
+done
+for remark in 'Exported from HV3 by the night shift' 'HV1 to HV3 in January' 'HV3 (1 VM)'; do
+  { cat hosts.csv && echo "$remark,"; } >remark.csv
+  says 0 "$healthy" three-vms.csv remark.csv
+done
+
+# A heading sets the hosts below it apart.  One above all hosts does not.
+table headings.csv Host,MemoryGB,State 'Our nodes' HV1,128,Up HV2,128,Up HV3,128,Up
+says 0 "$healthy" three-vms.csv headings.csv
+printf '%s\n' '' 'For the test lab' HV4,128,Up >>headings.csv
+says 0 "Caution: the heading 'For the test lab' is not read" vms.csv headings.csv
+{ head -n 3 three-vms.csv && echo 'Cluster B' && tail -n 1 three-vms.csv; } >two-clusters.csv
+says 0 "Caution: the heading 'Cluster B' is not read" two-clusters.csv hosts.csv
+
+{ sed '1s/$/,Cluster/; 2,$s/$/,CL1/' vms.csv && echo BACKUP,HV4,Running,4,; } >in-no-cluster.csv
+says 0 'nothing shows that HV4 is in the cluster' in-no-cluster.csv hosts-spare.csv
+
+# Less memory, and more VMs.
+for column in 'Usable RAM (GB),100,100' 'RAM working (MB),131072,32768'; do
+  rest=${column#*,}
+  third "${column%%,*}" "${rest%,*}" "${rest#*,}"
+  says 0 'is not read, so the hosts may have less memory' three-vms.csv third.csv
+done
+for column in 'Usable RAM (GB),124,123' 'Free RAM (GB),120,8' 'RAM slots,24,16'; do
+  rest=${column#*,}
+  third "${column%%,*}" "${rest%,*}" "${rest#*,}"
+  says 0 "$healthy" three-vms.csv third.csv
+done
+table resources.csv Name,OwnerNode,ResourceType 'Virtual Machine APP1,HV1,x' 'Virtual Machine Configuration DB,HV1,x' \
+  'Virtual Machine Cluster WMI,HV1,x' 'Virtual Machine Foreign,HV9,x'
+says 0 "$healthy" three-vms.csv hosts.csv resources.csv
+echo 'Virtual Machine DB,HV1,x' >>resources.csv
+says 0 'Caution: DB is in a list of resources but in no list of VMs' three-vms.csv hosts.csv resources.csv
+says 0 'Caution: sizes-beside-hosts.xlsx\[SQL\] is not read, although it seems to list memory; the files allow' sizes-beside-hosts.xlsx
+
 # --- a ranking is no priority ---
 says 1 "$lacks_memory" vms-ranked.csv hosts.csv
 table merged.csv VM,Host,MemoryGB A,HV1,4 B,,4
