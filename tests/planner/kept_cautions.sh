@@ -46,6 +46,12 @@ for question in '--headroom 16GiB' '--size --host-memory 64GiB'; do
   "$wsfcsim" whatif sizeless.csv three.csv $question --study >printed.scn 2>/dev/null
   expect 1 '^1 VM is left out' "$wsfcsim" whatif printed.scn --lose each --check
 done
+"$wsfcsim" import sized.csv busy.csv >busy.scn 2>/dev/null
+for input in 'sized.csv busy.csv' busy.scn 'sized.csv busy.csv --host-memory 64GiB' 'busy.scn --host-memory 64GiB'; do
+  # shellcheck disable=SC2086 # $input has several words
+  "$wsfcsim" whatif $input --size --growth 20% --study >printed.scn 2>/dev/null
+  expect 0 'with 2 hosts and 20 % growth, the processor load in the files.* 216 %' "$wsfcsim" whatif printed.scn --lose each
+done
 
 # --column names the host of a VM, and the host itself in a list of hosts.
 expect 0 'name it with --column HEADER=host' "$wsfcsim" import hostless.csv three.csv

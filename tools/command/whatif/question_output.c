@@ -36,14 +36,16 @@ int question_output_study(const struct short_question *question, struct study_or
   return end;
 }
 
-/* The printed scenario keeps the cautions of the input.  A file that it includes has its own. */
+/* The printed scenario keeps the cautions of the input.  A file that it includes has its own.
+ * The question has its own line `processor-load`, with its growth and for its hosts. */
 static void print_cautions(const struct planning *planning, const char *printed) {
   const struct scenario_file *file = &planning->study.file;
   const char *comment = CAUTIONS_COMMENT;
   struct words words;
   for (size_t i = 0; i < file->count; i++) {
     const struct scenario_command *line = &file->commands[i];
-    if ((words_begin(line->text, "doubt", &words) || words_begin(line->text, "omitted", &words)) &&
+    if ((words_begin(line->text, "doubt", &words) || words_begin(line->text, "omitted", &words) ||
+         (line->path == NULL && words_begin(line->text, "processor-load", &words))) &&
         (planning->planned.replaces ||
          (line->path == NULL && strstr(printed, line->text) == NULL))) {
       print_format(stdout, "%s%s\n", comment, line->text);
