@@ -8,6 +8,7 @@ collector give the other routes.  The collector needs PowerShell, so it is a run
 
 import functools
 import itertools
+import os
 import re
 import subprocess
 import sys
@@ -314,10 +315,17 @@ def role_states_agree():
             expect(ask(scenario, cluster, LOSE).code == (word == "Failed"), cluster, LOSE, "is wrong about whether SQL is meant to run")
 
 
+def chosen_clusters():
+    """Each file of the collector takes seconds, so its route takes a sample, as tests/support/sample.h describes."""
+    if WITH_COLLECTOR and os.environ.get("WSFCSIM_TEST_LEVEL", "release") != "release":
+        return [CLUSTERS[(int(os.environ.get("WSFCSIM_SAMPLE", "0")) + 2) % len(CLUSTERS)]]  # by default the pool
+    return CLUSTERS
+
+
 def main():
     remedies = 0
     role_states_agree()
-    for cluster in (state for row in CLUSTERS for state in states(*row)):
+    for cluster in (state for row in chosen_clusters() for state in states(*row)):
         for question in (LOSE, PATCH) if WITH_COLLECTOR else QUESTIONS:
             routes_agree(cluster, question)
             if not WITH_COLLECTOR:

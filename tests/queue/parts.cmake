@@ -87,8 +87,10 @@ part(released-stand-ins full ${for_pester}
   RUN sh tests/upgrading/released_stand_ins.sh ${quick} ${root} ${powershell} ${root}/build/released_stand_ins)
 part(story/pester release ${for_pester} RUN sh tests/story/pester_story.sh ${quick} ${root} ${powershell})
 part(whatif/collected-routes full COST 60 ${for_pester} RUN sh tests/planner/collected_routes.sh ${quick} ${root} ${powershell})
-foreach(first 0 100)
-  part(whatif/arrangements-${first} full COST 60 PACKAGES test NEEDS build/release RUN sh tests/serve/with_python.sh ${root}/build/arrangements-${first}
+foreach(slice 0:full 100:release)
+  string(REPLACE : ";" slice ${slice})
+  list(POP_FRONT slice first lowest)
+  part(whatif/arrangements-${first} ${lowest} COST 60 PACKAGES test NEEDS build/release RUN sh tests/serve/with_python.sh ${root}/build/arrangements-${first}
     python3 ${root}/tests/planner/arrangements.py ${quick}/wsfcsim ${first} 100)
 endforeach()
 set(gaps_of_scripts ${for_pester} RUN sh tests/gaps/scripts.sh ${quick} ${root} ${powershell})
