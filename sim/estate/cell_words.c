@@ -49,6 +49,13 @@ bool cell_mentions(enum word_kind kind, const char *text, const char *separators
   return false;
 }
 
+bool cell_names_figure(const char *text) {
+  bool is_redundancy = text_lower(text[0]) == 'n' && (text[1] == '+' || text[1] == '-') &&
+                       strspn(text + 2, "123") == 1;
+  return is_redundancy || cell_mentions(WORD_FIGURE, text, " (:/,") ||
+         cell_mentions(WORD_TOTAL, text, " (:/,");
+}
+
 bool cell_is_missing(const char *text) {
   if (text[0] >= '0' && text[0] <= '9')
     return false;

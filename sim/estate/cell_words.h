@@ -32,4 +32,7 @@ bool cell_mentions(enum word_kind kind, const char *text, const char *separators
 /* Whether the text stands for a missing value, such as "n/a" or "-". */
 bool cell_is_missing(const char *text);
 
+/* Whether the text can label a figure below a list of hosts, as "Free" and "N-1" do. */
+bool cell_names_figure(const char *text);
+
 #endif

@@ -6,9 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+/* As for header_contains(). */
+#define NAMES_OF_CORE_GROUPS                                                                       \
+  "^clustergr ^groupeducluster ^availablestorage$ ^verfugbarerspeicher$ ^stockagedisponible$ "     \
+  "^sddcgroup$"
+
 /* The rows that get a note. */
 struct group_remarks {
-  struct string_list others, without_machine, elsewhere;
+  struct string_list others, without_machine, elsewhere, of_unknown_type;
 };
 
 struct listed_role {
@@ -108,6 +113,33 @@ static struct stated_facts read_role(const struct estate_row *row, bool needs_st
   return facts;
 }
 
+/* Failover Cluster Manager shows a column Type.  Other lists have one too, so unlike GroupType it
+ * only tells what a role without a listed VM is. */
+static void read_shown_type(const struct estate_row *row, char type[PLANNER_VALUE_ROOM]) {
+  const struct planner_file *file = row->source->file;
+  for (size_t column = 0; column < file->column_count; column++)
+    if (header_contains(file->format->column(file, column), "^type$ ^typ$"))
+      planner_file_value(file, row->index, column, type);
+}
+
+/* For a list without GroupType.  Returns true if the role has to count as a VM. */
+static bool judge_role_without_type(const struct estate_row *row, const char *name,
+                                    struct group_remarks *remarks) {
+  const struct estate *estate = row->reading->estate;
+  char type[PLANNER_VALUE_ROOM] = "", state[PLANNER_VALUE_ROOM];
+  uint64_t power = MACHINE_RUNNING;
+  read_shown_type(row, type);
+  if (header_contains(type, "virtu") || estate_failed_role_counts(estate, role_has_failed(row)))
+    return true;
+  estate_field(row, FIELD_STATE, state);
+  if (!count_read(state, &(uint64_t){0}))
+    (void)cell_word_find(WORD_STATE, state, &power);
+  if (type[0] == '\0' && power != MACHINE_OFF && !header_contains(name, NAMES_OF_CORE_GROUPS) &&
+      !estate_lists_name(&estate->left_out, name))
+    string_list_add(&remarks->of_unknown_type, name);
+  return false;
+}
+
 static void take_group(const struct estate_row *row, struct listed_role *roles,
                        struct group_remarks *remarks) {
   struct estate *estate = row->reading->estate;
@@ -119,8 +151,7 @@ static void take_group(const struct estate_row *row, struct listed_role *roles,
   const struct listed_machine *listed =
       type[0] == '\0' || is_machine ? find_machine(row, name) : NULL;
   if (listed == NULL) {
-    is_machine =
-        is_machine || (type[0] == '\0' && estate_failed_role_counts(estate, role_has_failed(row)));
+    is_machine = type[0] == '\0' ? judge_role_without_type(row, name, remarks) : is_machine;
     take_role_without_machine(row, name, is_machine, remarks);
     return;
   }
@@ -206,6 +237,8 @@ bool estate_take_groups(struct estate_reading *reading) {
   estate->guesses[GUESSED_OWNER] = estate_note_names(
       estate, "roles whose owner differs from the host in the VM file (that host is used)",
       &remarks.elsewhere);
+  estate_guess_about_names(estate, GUESSED_UNLISTED, &remarks.of_unknown_type);
+  string_list_free(&remarks.of_unknown_type);
   string_list_free(&remarks.others);
   string_list_free(&remarks.without_machine);
   string_list_free(&remarks.elsewhere);

@@ -71,8 +71,7 @@ static void read_own_row(const struct estate_row *row, struct listed_host *liste
   estate_field(row, FIELD_CLUSTER, cluster);
   /* A figure about the cluster has its name too. */
   if (cluster[0] != '\0' && strchr(listed->host.listed, ' ') == NULL &&
-      !host_name_matches(cluster, listed->host.listed) &&
-      !cell_word_is(WORD_FIGURE, listed->host.listed))
+      !host_name_matches(cluster, listed->host.listed) && !cell_names_figure(listed->host.listed))
     listed->is_member = true;
   listed->tables = estate_table_bit(row);
 }

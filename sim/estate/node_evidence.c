@@ -73,7 +73,7 @@ static bool are_named_alike(const char *a, const char *b) {
 /* Without any working host, as in a list of new ones, a row is compared with all others. */
 static bool resembles_a_host(const struct estate_reading *reading, const struct listed_host *listed,
                              const struct hosts_in_use *used, bool has_working) {
-  bool is_figure = cell_mentions(WORD_FIGURE, listed->host.listed, " (:/,");
+  bool is_figure = cell_names_figure(listed->host.listed);
   for (const struct listed_host *other = reading->hosts;
        other < reading->hosts + reading->host_count; other++)
     if (other != listed &&
@@ -137,9 +137,10 @@ static void check_rows(struct estate_reading *reading, const struct hosts_in_use
       continue;
     bool resembles =
         evidence != EVIDENCE_NONE || resembles_a_host(reading, listed, used, has_working);
-    if (!resembles && listed->host.processors == ESTATE_UNSAID)
+    if (!resembles &&
+        (listed->host.processors == ESTATE_UNSAID || cell_names_figure(listed->host.listed)))
       (void)estate_wrong(&listed->row, FIELD_NAME,
-                         "expected a host, but the row has no VM, state or processors, and is "
+                         "expected a host, but the row has no VM or state, and is "
                          "unlike the hosts in its name and size; remove the row, or if it is a "
                          "host, give it a State");
     else if (has_working || !resembles)

@@ -2,7 +2,6 @@
  */
 #include "sim/estate/estate_rows.h"
 #include "sim/estate/given_meanings.h"
-#include "sim/estate/host_rows.h"
 #include "sim/tables/header.h"
 
 /* Headers and cells are as for header_contains().  The cell NULL stands for True. */
@@ -17,6 +16,9 @@ static const struct refuting_column {
     {ROWS_MACHINES, GUESSED_PASSTHROUGH, "fixedpassthruhotplug", NULL},
     {ROWS_MACHINES, GUESSED_DISCONNECTED, "^connectionstate$ ^vinfoconnectionstate$",
      "^disconnected$"},
+    {ROWS_MACHINES, GUESSED_TIED, "^possibleowner", "^"},
+    {ROWS_MACHINES, GUESSED_TIED, "^storage$ ^storagetype$ ^speicherort$", "^local ^lokal"},
+    {ROWS_HOSTS, GUESSED_NO_VOTE, "^nodeweight$ ^assignedvote$", "^0$"},
     {ROWS_HOSTS, GUESSED_QUARANTINE, "inquarantinemode$", NULL},
     {ROWS_HOSTS, GUESSED_TIERED_MEMORY, "memorytieringtype$", "software nvme"},
     {ROWS_HOSTS, GUESSED_VSAN_DOMAINS, "vsanfaultdomainname$", "^"},
@@ -54,33 +56,6 @@ static size_t count_refuting(const struct estate_source *source, size_t column,
   return count;
 }
 
-/* A filtered list of VMs has less than the hosts report.  The margins allow for VMs that were
- * created during the export, and for the memory of ESXi and vSAN themselves. */
-static void doubt_missing_vms(struct estate_reading *reading) {
-  struct estate *estate = reading->estate;
-  double listed = 0, assigned = 0, used = 0, vms = 0, percent = 0;
-  for (size_t i = 0; i < estate->machine_count; i++)
-    listed += (double)(estate->machines[i].memory >> 20);
-  for (size_t i = 0; i < reading->host_count; i++) {
-    const struct estate_row row = reading->hosts[i].row;
-    char value[PLANNER_VALUE_ROOM];
-    uint64_t memory = 0;
-    if (row.source->columns.rows != ROWS_HOSTS)
-      continue;
-    vms += (double)estate_optional_number(&row, FIELD_VM_COUNT);
-    assigned += (double)estate_optional_number(&row, FIELD_VM_MEBIBYTES);
-    estate_field(&row, FIELD_DEMAND_PERCENT, value);
-    if (percent_read(value, 100, &percent) && estate_size(&row, FIELD_MEMORY, &memory))
-      used += (percent - 25) / 100 * (double)(memory >> 20);
-  }
-  const char *sign = assigned > 1.1 * listed                                      ? "vRAM"
-                     : used > listed                                              ? "Memory usage %"
-                     : assigned <= 0 && vms > 1.1 * (double)estate->machine_count ? "# VMs"
-                                                                                  : NULL;
-  if (sign != NULL)
-    estate_guess_about(estate, GUESSED_MISSING_VMS, "%s", sign);
-}
-
 void estate_doubt_refuting_columns(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
   for (const struct estate_source *source = reading->sources;
@@ -96,6 +71,4 @@ void estate_doubt_refuting_columns(struct estate_reading *reading) {
           estate->guesses[rule->guess] += count_refuting(source, column, rule);
       }
     }
-  if (reading->bad_count == 0)
-    doubt_missing_vms(reading);
 }

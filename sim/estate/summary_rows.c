@@ -97,7 +97,7 @@ static const char *summary_kind(const struct estate_row *row, bool last) {
   const struct labels labels = labels_of(row);
   bool unnamed = name[strspn(name, "0123456789")] == '\0'; /* or a count of the rows */
   bool machines_have_hosts = estate_has(row, FIELD_HOST);
-  if (labels.other && !(last && (unnamed || cell_word_is(WORD_TOTAL, name)) && is_sum(row)))
+  if (labels.other && !(((last && unnamed) || cell_word_is(WORD_TOTAL, name)) && is_sum(row)))
     return NULL;
   if (!has_memory(row))
     return name[0] == '\0' || strpbrk(name, " :#") != NULL ? "a remark" : NULL;

@@ -102,11 +102,7 @@ static void sort_by_header(struct sorting *sorting, size_t table) {
 
 /* What the name of a file or sheet suggests, such as hosts.csv; else ROWS_COUNT. */
 static enum estate_rows rows_by_path(const char *path) {
-  const char *name = path;
-  for (; *path != '\0'; path++)
-    if (strchr("/\\[", *path) != NULL)
-      name = path + 1;
-  const struct header words = header_letters(name);
+  const struct header words = header_letters(table_last_name(path));
   if (strstr(words.letters, "host") != NULL || strstr(words.letters, "node") != NULL)
     return ROWS_HOSTS;
   return strstr(words.letters, "vm") != NULL || strstr(words.letters, "machine") != NULL

@@ -18,6 +18,14 @@ bool table_header_suggests_memory(const char *header) {
                                  "vram ramgb rammb ramgib rammib");
 }
 
+const char *table_last_name(const char *path) {
+  const char *name = path;
+  for (; *path != '\0'; path++)
+    if (strchr("/\\[", *path) != NULL)
+      name = path + 1;
+  return name;
+}
+
 bool table_has_header(const struct planner_file *file, const char *parts) {
   for (size_t column = 0; column < file->column_count; column++)
     if (header_contains(file->format->column(file, column), parts))

@@ -42,4 +42,7 @@ bool table_lists_others(const struct planner_file *file, const struct estate_hea
 /* For a table that seems to list hosts: the column that may name VMs, or COLUMN_NONE. */
 size_t table_find_guests(const struct planner_file *file, const struct estate_header *header);
 
+/* The end of a table's path, from the name of its sheet or file. */
+const char *table_last_name(const char *path);
+
 #endif

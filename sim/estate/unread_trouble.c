@@ -11,7 +11,7 @@
 
 /* Parts of headers, as for header_contains(): about a host as a whole, or about something on it. */
 #define HEADERS_OF_STATES   "state$ status$ health condition zustand ^ping ^power$ lifecycle clussvc"
-#define HEADERS_OF_PURPOSES "^role ^rolle purpose zweck ^function ^funktion"
+#define HEADERS_OF_PURPOSES "^role ^rolle purpose zweck ^function ^funktion ^parent$"
 #define HEADERS_OF_PARTS                                                                           \
   "job backup patch update licen warranty garantie certificate compliance ntp agent adapter ^nic " \
   "interface linkspeed ^port switch ^service$ servicename ^dienst scenario szenario"
@@ -44,7 +44,8 @@ static bool calls_down(const char *header, const char *cell) {
   return (cell_mentions(WORD_TROUBLE, cell, BETWEEN_WORDS ".") ||
           header_contains(cell, "notresponding poweredoff switchedoff turnedoff outofservice "
                                 "auserbetrieb ausserbetrieb notincluster notinthecluster "
-                                "notclustered unclustered nonclustered nichtimcluster")) &&
+                                "notclustered unclustered nonclustered nichtimcluster notacluster "
+                                "notclustermember keincluster")) &&
          !cell_mentions(WORD_SUPPOSING, cell, BETWEEN_WORDS);
 }
 
@@ -84,14 +85,21 @@ static size_t host_of_row(const struct trouble_search *search, size_t row, const
   return host;
 }
 
+/* Returns false unless this is the first doubt about a host that counts as up. */
+static bool begin_doubt(struct trouble_search *search, size_t host) {
+  if (host == NAME_INDEX_NONE || search->is_doubted[host] ||
+      search->reading->estate->hosts[host].state != ESTATE_HOST_UP)
+    return false;
+  search->is_doubted[host] = true;
+  return true;
+}
+
 /* `header` is NULL for a remark. */
 static void doubt_host(struct trouble_search *search, size_t host, const char *header) {
   struct estate *estate = search->reading->estate;
   const struct planner_file *file = search->source->file;
-  if (host == NAME_INDEX_NONE || search->is_doubted[host] ||
-      estate->hosts[host].state != ESTATE_HOST_UP)
+  if (!begin_doubt(search, host))
     return;
-  search->is_doubted[host] = true;
   const char *name = estate->hosts[host].listed;
   if (search->source->use != TABLE_READ)
     estate_guess_about(estate, GUESSED_UNREAD_STATE, "%s calls %s", file->path, name);
@@ -122,12 +130,9 @@ static size_t subject_of_sentence(const struct estate *estate, const char *text)
 static void search_sentence(struct trouble_search *search, const char *text) {
   struct estate *estate = search->reading->estate;
   size_t host = subject_of_sentence(estate, text);
-  if (host == NAME_INDEX_NONE || search->is_doubted[host] ||
-      estate->hosts[host].state != ESTATE_HOST_UP)
-    return;
-  search->is_doubted[host] = true;
-  estate_guess_about(estate, GUESSED_REMARK, "%s in %s", estate->hosts[host].listed,
-                     search->source->file->path);
+  if (begin_doubt(search, host))
+    estate_guess_about(estate, GUESSED_REMARK, "%s in %s", estate->hosts[host].listed,
+                       search->source->file->path);
 }
 
 static void search_text(struct trouble_search *search, const char *text) {
@@ -178,7 +183,8 @@ static void search_odd_states(struct trouble_search *search, size_t column) {
   const struct estate_source *source = search->source;
   struct estate *estate = search->reading->estate;
   const char *header = source->file->format->column(source->file, column);
-  size_t rows = estate_rows_read(source);
+  /* PowerCLI's Parent is the cluster, and half of the hosts can be in another one. */
+  size_t rows = estate_rows_read(source) + header_contains(header, "^parent$");
   for (size_t row = 0; row < source->file->row_count; row++) {
     char cell[PLANNER_VALUE_ROOM];
     enum estate_host_state state = ESTATE_HOST_UP;
@@ -220,6 +226,36 @@ static bool is_searched(const struct estate_source *source, size_t column) {
           header_contains(header, "host node " HEADERS_OF_NOTES));
 }
 
+/* A sheet "Standalone" beside the nodes.  The only list of hosts is the cluster, by any name. */
+static void search_name_of_list(struct trouble_search *search) {
+  const struct estate_source *source = search->source;
+  struct estate *estate = search->reading->estate;
+  if (source->columns.rows != ROWS_HOSTS || estate_rows_read(source) >= estate->host_count ||
+      !header_contains(table_last_name(source->file->path),
+                       "standalone einzel retired decommission"))
+    return;
+  for (size_t row = 0; row < source->file->row_count; row++) {
+    size_t host = source->skipped[row] ? NAME_INDEX_NONE : host_of_row(search, row, "");
+    if (begin_doubt(search, host))
+      estate_guess_about(estate, GUESSED_UNREAD_STATE, "the name of %s calls %s",
+                         source->file->path, estate->hosts[host].listed);
+  }
+}
+
+/* The import assumes a witness that works. */
+static void search_witness(struct trouble_search *search) {
+  const struct estate_source *source = search->source;
+  for (struct estate_row row = {search->reading, source, 0};
+       source->use == TABLE_OF_OTHERS && row.index < source->file->row_count; row.index++) {
+    char name[PLANNER_VALUE_ROOM], state[PLANNER_VALUE_ROOM];
+    estate_field(&row, FIELD_NAME, name);
+    estate_field(&row, FIELD_STATE, state);
+    if (header_contains(name, "witness zeuge temoin quorum") && calls_down("", state))
+      estate_guess_about(search->reading->estate, GUESSED_UNHEALTHY,
+                         "the witness '%s' had the state %s", name, state);
+  }
+}
+
 static void search_table(struct trouble_search *search) {
   const struct estate_source *source = search->source;
   const struct planner_file *file = source->file;
@@ -235,6 +271,8 @@ static void search_table(struct trouble_search *search) {
       search_odd_states(search, column);
   }
   search_remarks(search);
+  search_name_of_list(search);
+  search_witness(search);
 }
 
 void estate_doubt_unread_trouble(struct estate_reading *reading) {

@@ -45,6 +45,10 @@ static char next_letter(const char **text) {
       return '\0';
     return latin1[bytes[1] & 0x1F];
   }
+  if (bytes[0] == 0xE2 && bytes[1] == 0x80 && bytes[2] != 0) {
+    *text += 3; /* typographic dashes, quotes and spaces */
+    return '\0';
+  }
   if (bytes[0] == 0xEF && bytes[1] == 0xBC && (bytes[2] == 0x88 || bytes[2] == 0x89)) {
     *text += 3; /* the brackets of East Asian keyboards */
     return '\0';

@@ -52,7 +52,8 @@ input_for() {
   REMARK) hosts Host,MemoryGB H1,128 H2,128 'H2 has only 48 GB,' ;;
   HEADING) hosts Host,MemoryGB H1,128 'Second site,' H2,128 ;;
   SMALLER) hosts 'Host,MemoryGB,Usable RAM' H1,128,124 H2,128,48 ;;
-  RESOURCE) table resources.csv Name,OwnerGroup 'Virtual Machine Z,Z' && echo one-off.csv hosts-2.csv resources.csv ;;
+  TOTAL) vms MemoryGB A,H1,4 B,H2,4 Total,,64 ;;
+  UNLISTED) table resources.csv Name,OwnerGroup 'Virtual Machine Z,Z' && echo one-off.csv hosts-2.csv resources.csv ;;
   NO_NODE) hosts Host,MemoryGB H1,128 H2,128 H3,128 ;;
   NO_ROLE) table groups.csv Name,OwnerNode A,H1 && echo one-off.csv hosts-2.csv groups.csv ;;
   UNREACHABLE) hosts Host,MemoryGB,Status H1,128,NotResponding H2,128,Up ;;
@@ -64,6 +65,8 @@ input_for() {
   FAULT_TOLERANCE) vms 'MemoryGB,FT State' A,H1,4,running ;;
   LATENCY) vms 'MemoryGB,Latency Sensitivity' A,H1,4,high ;;
   PASSTHROUGH) vms 'MemoryGB,Fixed Passthru HotPlug' A,H1,4,True ;;
+  TIED) vms 'MemoryGB,Possible owners' A,H1,4,H1 ;;
+  NO_VOTE) hosts Host,MemoryGB,NodeWeight H1,128,1 H2,128,0 ;;
   DISCONNECTED) vms 'MemoryGB,Connection state' A,H1,4,disconnected ;;
   QUARANTINE) hosts 'Host,MemoryGB,in Quarantine Mode' H1,128,True H2,128,False ;;
   TIERED_MEMORY) hosts 'Host,MemoryGB,Memory Tiering Type' H1,128,softwareTiering H2,128,noTiering ;;

@@ -172,7 +172,7 @@ says 0 'Caution: a remark in remark.csv calls HV3 unavailable' three-vms.csv rem
 says 0 'Caution: notes.xlsx\[Notes\] calls HV3 unavailable' notes.xlsx
 says 0 'Caution: unread-sizes.xlsx\[Neu\] is not read, although it seems to list memory' unread-sizes.xlsx
 
-for column in 'Notes,,not in the cluster' Typ,Knoten,Einzelhost Retired,,2026-11-01 ClusSvc,Running,Stopped; do
+for column in 'Notes,,not in the cluster' 'Notes,,not a cluster member' Typ,Knoten,Einzelhost Retired,,2026-11-01 ClusSvc,Running,Stopped; do
   rest=${column#*,}
   third "${column%%,*}" "${rest%,*}" "${rest#*,}"
   says 0 "Caution: the column '.*' calls HV3 unavailable" three-vms.csv third.csv
@@ -206,12 +206,12 @@ says 0 "Caution: the heading 'Cluster B' is not read" two-clusters.csv hosts.csv
 says 0 'nothing shows that HV4 is in the cluster' in-no-cluster.csv hosts-spare.csv
 
 # Less memory, and more VMs.
-for column in 'Usable RAM (GB),100,100' 'RAM working (MB),131072,32768'; do
+for column in 'Usable RAM (GB),100,100' 'RAM working (MB),131072,32768' 'RAM for VMs,96,96' 'davon nutzbar,96,96' 'Reserve %,10,10'; do
   rest=${column#*,}
   third "${column%%,*}" "${rest%,*}" "${rest#*,}"
   says 0 'is not read, so the hosts may have less memory' three-vms.csv third.csv
 done
-for column in 'Usable RAM (GB),124,123' 'Free RAM (GB),120,8' 'RAM slots,24,16'; do
+for column in 'Usable RAM (GB),124,123' 'Free RAM (GB),60,100' 'Mémoire disponible (Go),60,120' 'RAM slots,24,16' Status,Installed,Deployed; do
   rest=${column#*,}
   third "${column%%,*}" "${rest%,*}" "${rest#*,}"
   says 0 "$healthy" three-vms.csv third.csv
@@ -220,8 +220,57 @@ table resources.csv Name,OwnerNode,ResourceType 'Virtual Machine APP1,HV1,x' 'Vi
   'Virtual Machine Cluster WMI,HV1,x' 'Virtual Machine Foreign,HV9,x'
 says 0 "$healthy" three-vms.csv hosts.csv resources.csv
 echo 'Virtual Machine DB,HV1,x' >>resources.csv
-says 0 'Caution: DB is in a list of resources but in no list of VMs' three-vms.csv hosts.csv resources.csv
+says 0 'Caution: DB is among the roles or resources but in no list of VMs' three-vms.csv hosts.csv resources.csv
 says 0 'Caution: sizes-beside-hosts.xlsx\[SQL\] is not read, although it seems to list memory; the files allow' sizes-beside-hosts.xlsx
+
+echo 'SCVMM DB2,HV1,x' >>resources.csv
+says 0 'Caution: DB and DB2 are among' three-vms.csv hosts.csv resources.csv
+for column in 'Free RAM (GB),9,12' MemoryUsageGB,120,118 VMs,14,17; do
+  rest=${column#*,}
+  third "${column%%,*}" "${rest%,*}" "${rest#*,}"
+  says 0 'shows more than the listed VMs explain' three-vms.csv third.csv
+done
+table scvmm.csv Name,TotalMemory,AvailableMemory HV1,137438953472,9000 HV2,137438953472,9000 HV3,137438953472,9000
+says 0 "'AvailableMemory' shows more" three-vms.csv scvmm.csv
+third 'Reserved for OS (GB)' 60 60
+says 1 '^Not N\+1' three-vms.csv third.csv
+table summed.csv VM,Host,State,MemoryGB A,HV1,On,4 B,HV2,On,4 Subtotal,,,8 C,HV3,On,4 Total,,,12
+says 0 "$healthy" summed.csv hosts.csv
+grep -v ^B summed.csv >filtered.csv
+says 0 'the total in filtered.csv exceeds the sum of its rows' filtered.csv hosts.csv
+
+# A role whose VM is not listed.  Failover Cluster Manager shows its type.
+table shown.csv Name,Status,Type,OwnerNode APP1,Running,x,HV1 APP2,Running,x,HV2 APP3,Running,x,HV3 'FILES,Running,File Server,HV1' \
+  'Cluster Group,Online,,HV1' OLD,Off,,HV1
+says 0 "$healthy" three-vms.csv hosts.csv shown.csv
+echo DB,Running,,HV1 >>shown.csv
+says 0 'Caution: DB is among the roles or resources' three-vms.csv hosts.csv shown.csv
+echo 'SQL,Running,Virtual Machine,HV1' >>shown.csv
+says 1 '^1 VM is left out.*: SQL\.' three-vms.csv hosts.csv shown.csv
+
+for state in Online Failed; do table "$state.csv" Name,State,OwnerGroup "Cloud Witness,$state,Cluster Group"; done
+says 0 "$healthy" three-vms.csv hosts.csv Online.csv
+says 0 "the witness 'Cloud Witness' had the state Failed" three-vms.csv hosts.csv Failed.csv
+
+# Figures with processors and a cluster are no hosts.
+table footer.csv Cluster,Host,Cores,MemoryGB CL1,HV1,32,128 CL1,HV2,32,128 CL1,HV3,32,128 CL1,Total,96,384
+says 1 "$lacks_memory" vms.csv footer.csv
+echo CL1,N-1,64,256 >>footer.csv
+says 2 "^[^T]*footer.csv:6: Host 'N-1': expected a host" vms.csv footer.csv
+
+# Hosts of another cluster, or of none.
+for header in 'Hyper-V Cluster' 'Failover Cluster' Grappe; do
+  third "$header" PROD TEST
+  says 2 'the files list several clusters' three-vms.csv third.csv
+done
+third Parent PROD TEST
+says 0 "the 'Parent' of HV3 is 'TEST'" three-vms.csv third.csv
+head -n 3 hosts.csv >two-hosts.csv
+table standalone-hosts.csv Host,MemoryGB HV3,128
+says 0 'the name of standalone-hosts.csv calls HV3 unavailable' three-vms.csv two-hosts.csv standalone-hosts.csv
+
+table french.csv 'Nom de la VM;Hôte;État;Mémoire (Go)' 'A;HV1;En cours d’exécution;4'
+imports 'HV1 128GiB; HV2 128GiB; HV3 128GiB; A on HV1 4GiB' french.csv hosts.csv
 
 # --- a ranking is no priority ---
 says 1 "$lacks_memory" vms-ranked.csv hosts.csv
