@@ -1,7 +1,6 @@
 #include "sim/real_library/real_assertion.h"
 #include "sim/backends/loaded_clusapi.h"
 #include "sim/library/wsfcsim.h"
-#include "sim/scenario/commands/impossible_value.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/text/environment.h"
@@ -39,7 +38,7 @@ static uint32_t screen_line(struct scenario *scenario, const char *line) {
     return WSFCSIM_INVALID_LINE;
   bool is_assertion = words_begin(line, "check", &words) || words_begin(line, "await", &words);
   if (is_assertion && reach == REACH_READS)
-    return impossible_value_name_is_absent(scenario, &words) ? WIN32_SUCCESS : WSFCSIM_INVALID_LINE;
+    return WIN32_SUCCESS;
   (void)scenario_bad(scenario, 1, "this line requires a simulated cluster; on a real one, %s",
                      is_assertion ? "check and await judge only a present value that ClusAPI "
                                     "reports for one named object"

@@ -73,8 +73,6 @@ expect 0 '' wsfcsim serve t.scn -- true
 expect 0 '' env WSFCSIM_SCENARIO=t.scn "$build/tests/run_lines" status 'check node C Powered True'
 expect 0 '' sh -c "printf '%s\n' 'advance 1s' undo | wsfcsim shell t.scn"
 expect 1 "^22 .* there is no host 'C'" program 'check group web OwnerNode not C'
-write 'check group web State not Faild'
-expect 0 '1 passed' wsfcsim run t.scn --backend win32 --library "$build/libclusapi.so.0"
 { cat cluster.scn && printf '%s\n' 'task "Wait."' 'advance 1s' 'check never group web State Faild'; } >lab.scn
 expect 0 "^lab.scn:12: note: no group has the State 'Faild'" wsfcsim run lab.scn
 expect 0 'check failed' sh -c "printf '%s\n' 'lab lab.scn' 'check node A State Down' 'check node A State not Dwon' | wsfcsim shell"

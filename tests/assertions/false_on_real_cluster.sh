@@ -105,6 +105,31 @@ for subject in 'group typo State' 'node A Typo' 'vm idle VmState'; do
   done
 done
 
+# --- a value that could never fail gets the simulator's error ---
+for claim in 'role web OwnerNode not Z' 'resource "Virtual Machine web" OwnerNode not Z' 'group web OwnerNode not "A, B"' \
+  'group web OwnerNode not ""' 'group web State not Faild' 'vm web VmState not Of' 'node A NodeWeight not one' \
+  'node A NodeWeight not Unknown' 'resource "Virtual Machine web" RestartThreshold not many'; do
+  for line in "check $claim" "check $claim as \"It holds.\"" "await $claim within 10ms"; do
+    write "$line"
+    wsfcsim run t.scn 2>&1 | grep 'could never fail' >refusal
+    expect 2 'could never fail' real t.scn
+    cp out real.out
+    expect 0 '' grep -qFxf refusal real.out
+  done
+done
+write 'await group later State not Faild within 10ms'
+expect 2 'could never fail' real t.scn
+for claim in 'group web OwnerNode not b' 'group web OwnerNode not Z*' 'group web State not 17' 'group web State not Unknown' \
+  'group web Description not Faild' 'node A NodeWeight not 7'; do
+  write "check $claim"
+  expect 0 '1 passed' real t.scn
+done
+write 'host C memory=1GB' 'check group web OwnerNode not C'
+expect 0 '1 passed' real t.scn
+expect 0 '' wsfcsim run cluster.scn --db nodes.db
+echo 'check group web OwnerNode not B' >t.scn # only the cluster knows B
+expect 0 '1 passed' env WSFCSIM_DB=nodes.db wsfcsim run t.scn --backend win32 --library "$build/libclusapi.so.0"
+
 # --- nothing is changed first ---
 expect 0 '' wsfcsim run cluster.scn --db standing.db
 write "$move" 'check node B VMs 0'

@@ -52,7 +52,7 @@ for status in 0 22 668; do
     WSFCSIM_SCENARIO=$cluster WSFCSIM_CLOCK=virtual ./simulated >$status.out 2>notes
   expect 0 "^$status	check" cat $status.out
 done
-# A real cluster may have nodes and numbers that the simulator calls impossible.
-expect 1 '' sh -c "grep -v '^0	' 0.out | grep -v 'could never fail'"
+# A real cluster may have numbers that the simulator calls impossible.
+expect 1 '' sh -c "grep -v '^0	' 0.out | grep -vE \"'([0-9]+|Unknown)', so this check could never fail\""
 expect 1 '' grep '^0	' 22.out 668.out
 [ "$bad" = 0 ]

@@ -59,6 +59,10 @@ static void judges_assertions(const char *owner, const char *other) {
   EXPECT(WsfcsimRun("chekc group SQL01 State Online") == WSFCSIM_INVALID_LINE);
   EXPECT(WsfcsimRun("check group SQL01 State not Faild") == WSFCSIM_INVALID_LINE);
   EXPECT(WsfcsimRun("await vm SQL01 VmState not Of within 1s") == WSFCSIM_INVALID_LINE);
+  EXPECT(run_with("check group SQL01 OwnerNode not", other, "") == 0);
+  EXPECT(WsfcsimRun("await role SQL01 OwnerNode not NDOE2 within 1s") == WSFCSIM_INVALID_LINE);
+  EXPECT(WsfcsimRun("check role SQL01 OwnerNode not NDOE2") == WSFCSIM_INVALID_LINE);
+  EXPECT(strstr(WsfcsimReason(), "no host 'NDOE2'") != NULL);
   EXPECT(WsfcsimRun(NULL) == WSFCSIM_INVALID_LINE);
   EXPECT(answer_has(WsfcsimCommand("check vm SQL01 VmState Running"), "\"succeeded\":true"));
   EXPECT(answer_has(WsfcsimCommandEx("check vm SQL01 VmState Off", NULL, NULL), "\"failed\":true"));

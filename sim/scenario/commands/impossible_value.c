@@ -4,6 +4,7 @@
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/language/scenario_file.h"
+#include "sim/scenario/reading/real_cluster_names.h"
 #include "sim/scenario/reading/value_names.h"
 #include "sim/text/characters.h"
 #include "sim/text/string_list.h"
@@ -21,20 +22,27 @@ static bool file_declares_host(const struct scenario *scenario, const char *name
   return false;
 }
 
-static bool is_host(const struct scenario *scenario, const char *name) {
-  return scenario->accepts_any_node ||
-         cluster_find(world_view(scenario->world, 0), OBJECT_NODE, name) != CLUSTER_NONE ||
-         file_declares_host(scenario, name);
+static bool is_host(struct scenario *scenario, const char *name) {
+  bool exists = scenario->world != NULL ? cluster_find(world_view(scenario->world, 0), OBJECT_NODE,
+                                                       name) != CLUSTER_NONE
+                                        : !real_cluster_lacks_node(scenario, name);
+  return exists || scenario->accepts_any_node || file_declares_host(scenario, name);
+}
+
+static void list_hosts(const struct cluster *cluster, struct text *hosts) {
+  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
+    text_format(hosts, "%s%s", i > 0 ? ", " : "", cluster_name(cluster, OBJECT_NODE, i));
 }
 
 /* A list is also compared as a whole: it can be empty, or be "A, B". */
 static bool is_possible_node(struct scenario *scenario, const struct word *value) {
-  const struct cluster *cluster = world_view(scenario->world, 0);
   if (value->text[0] == '\0' || strstr(value->text, ", ") != NULL || is_host(scenario, value->text))
     return true;
   struct text hosts = {.bytes = NULL};
-  for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
-    text_format(&hosts, "%s%s", i > 0 ? ", " : "", cluster_name(cluster, OBJECT_NODE, i));
+  if (scenario->world != NULL)
+    list_hosts(world_view(scenario->world, 0), &hosts);
+  else
+    real_cluster_list_nodes(scenario, &hosts);
   (void)scenario_bad(scenario, value->column,
                      "there is no host '%s', so this check could never fail; the hosts are %s",
                      value->text, text_get(&hosts));
@@ -103,11 +111,20 @@ static bool search_value(const struct property_reading *reading, struct value_se
          (object_name_is(reading->property, "VmState") && strcmp(search->value, "0") == 0);
 }
 
+/* The same for a real cluster.  It may have numbers that we do not know, whose name is Unknown.  An
+ * awaited object may not exist yet, so the names are searched without reading it. */
+static bool search_real_value(const struct property_reading *reading, struct value_search *search) {
+  if (quantity_parse(search->value, QUANTITY_COUNT, &(uint64_t){0}) ||
+      !value_names_each(reading->kind, reading->property, is_other_value, search))
+    return true;
+  return search->names.used > 0 ? object_name_is(search->value, "Unknown")
+                                : property_reading_is_text(reading);
+}
+
 /* --- forms --- */
 
 /* Returns the number of hosts in the text, or 0 if it has anything else between its separators. */
-static size_t count_hosts(const struct scenario *scenario, const char *text,
-                          const char *separator) {
+static size_t count_hosts(struct scenario *scenario, const char *text, const char *separator) {
   char name[WORDS_TEXT_MAX];
   for (size_t count = 1;; count++) {
     size_t length = 0;
@@ -186,23 +203,11 @@ static bool is_possible(struct scenario *scenario, const struct word *subject,
     return false;
   const char *form = missing_form(&reading);
   struct value_search search = {.value = value->text};
-  bool is_found = form == NULL && (search_value(&reading, &search) || search.names.failed);
-  return end_value_search(scenario, subject, value, form, is_found, &search);
-}
-
-bool impossible_value_name_is_absent(struct scenario *scenario, const struct words *assertion) {
-  if (assertion->count < 6 || !words_is(assertion, 4, "not"))
-    return true;
-  const struct word *subject = &assertion->word[1], *value = &assertion->word[5];
-  enum object_kind kind = property_reading_kind(subject->text);
-  struct value_search search = {.value = value->text};
-  if (kind == OBJECT_KIND_COUNT || name_pattern_is(value->text) ||
-      object_name_is(value->text, "Unknown") ||
-      quantity_parse(value->text, QUANTITY_COUNT, &(uint64_t){0}))
-    return true;
   bool is_found =
-      !value_names_each(kind, subject[2].text, is_other_value, &search) || search.names.used == 0;
-  return end_value_search(scenario, subject, value, NULL, is_found, &search);
+      form == NULL &&
+      ((scenario->world != NULL ? search_value : search_real_value)(&reading, &search) ||
+       search.names.failed);
+  return end_value_search(scenario, subject, value, form, is_found, &search);
 }
 
 /* If the event of `after`, or a condition, cannot occur, `never` has nothing to look at either. */
@@ -221,7 +226,7 @@ static bool never_has_possible_values(struct scenario *scenario, const struct wo
 }
 
 bool impossible_value_is_absent(struct scenario *scenario, const struct words *check) {
-  if (scenario->world == NULL) /* a real cluster may know names that we do not */
+  if (scenario->world == NULL && scenario->options->elsewhere == NULL) /* no host yet */
     return true;
   if (words_is(check, 1, "never"))
     return never_has_possible_values(scenario, check);

@@ -3,7 +3,8 @@
 /* Finds a value after `not` or `never` that its property can never have, as in "check group web
  * State not Faild".  Such a check would always pass.  Elsewhere a misspelt value fails the check.
  *
- * A host that a later line of scenario->file declares is a possible value. */
+ * A host that a later line of scenario->file declares is a possible value.  So is any number on
+ * a real cluster. */
 #include "sim/scenario/language/scenario_state.h"
 
 /* Returns false, and sets the scenario's error, if the check has such a value. */
@@ -11,9 +12,5 @@ bool impossible_value_is_absent(struct scenario *scenario, const struct words *c
 
 /* The same, but in a lab the error becomes a note, and the function returns true. */
 bool impossible_value_refuse(struct scenario *scenario, const struct words *check);
-
-/* Like impossible_value_is_absent(), for a `check` or `await` without a simulation.  It examines
- * only the names that we give to a property's numbers, such as those of states. */
-bool impossible_value_name_is_absent(struct scenario *scenario, const struct words *assertion);
 
 #endif
