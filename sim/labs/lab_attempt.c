@@ -299,8 +299,8 @@ static const char *failure_of(struct lab_attempt *attempt, size_t i) {
   if (watch.on_report != NULL)
     watch.on_report(watch.context, reader);
   if (attempt->parsed[i].historic)
-    (void)course_check_end(&attempt->history->sights[i], now, now - attempt->history->began,
-                           &reader->output);
+    (void)course_check_end(&attempt->history->sights[i], reader->world,
+                           now - attempt->history->began, &reader->output);
   else if (!command_check(reader, &attempt->parsed[i].words))
     return reader->error;
   if (reader->output.failed) {

@@ -77,6 +77,13 @@ expect 1 "^22 .* there is no host 'C'" program 'check group web OwnerNode not C'
 expect 0 "^lab.scn:12: note: no group has the State 'Faild'" wsfcsim run lab.scn
 expect 0 'check failed' sh -c "printf '%s\n' 'lab lab.scn' 'check node A State Down' 'check node A State not Dwon' | wsfcsim shell"
 
+# --- a lab's deeds suggest a VM's resource ---
+for line in 'never stopped resource web' 'ever stopped resource web' 'never stopped group web after stopped resource web'; do
+  { cat cluster.scn && printf '%s\n' 'task "Wait."' 'advance 1s' "check $line"; } >lab.scn
+  expect 1 "; did you mean 'Virtual Machine web'[?]" wsfcsim run lab.scn
+  expect 2 "^not met: .*; did you mean 'Virtual Machine web'[?]" sh -c "printf '%s\n' 'lab lab.scn' grade | wsfcsim shell"
+done
+
 # --- values of a wrong form ---
 for line in 'vm web LastMigration not Failed' 'never vm web LastMigration Succeeded' 'vm web LastMigration not B' \
   'vm web LastMigration not "A to C"' 'vm web LastMigration not "A to B to A"' 'vm web Version not 9' 'vm web Version not old' \

@@ -145,10 +145,11 @@ static void catch_up_with_duration(void *context, struct scenario *past) {
   show_object(&sight->event.value, last_to_have(&sight->event.value), past->world);
 }
 
-static void end_for(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+static void end_for(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                     struct text *output) {
   const struct value_sight *value = &sight->event.value;
   const struct watched_value *last = last_to_have(value);
+  uint64_t now = world_now(world);
   (void)lasted;
   if (!last->has) {
     text_format(output, "check failed: %s of %s is not %s\n", value->reading.property,
@@ -303,23 +304,23 @@ static void catch_up_with_ever(void *context, struct scenario *past) {
     show_object(&sight->event.value, first_not_to_take(&sight->event.value), past->world);
 }
 
-static void end_ever(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+static void end_ever(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                      struct text *output) {
   const struct value_sight *value = &sight->event.value;
-  (void)now, (void)lasted;
+  (void)lasted;
   if (sight->event.is_deed)
-    deed_check_end(&sight->event.deed, output);
+    deed_check_end(&sight->event.deed, world, output);
   else if (!has_happened(&sight->event))
     text_format(output, "check failed: %s of %s never became %s\n", value->reading.property,
                 shown_name(value), value->reading.value);
 }
 
-static void end_never(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+static void end_never(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                       struct text *output) {
   const struct value_sight *value = &sight->event.value;
-  (void)now, (void)lasted;
+  (void)lasted;
   if (sight->event.is_deed) {
-    deed_check_end(&sight->event.deed, output);
+    deed_check_end(&sight->event.deed, world, output);
   } else if (value->taken > 0) {
     text_format(output, "check failed: %s of %s became %s at ", value->reading.property,
                 shown_name(value), value->reading.value);
@@ -385,11 +386,11 @@ static void look_for_forbidden(void *context, struct scenario *past) {
   (sight->limit > 0 ? look_at_test : look_for_events)(context, past);
 }
 
-static void end_held(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+static void end_held(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                      struct text *output) {
   const struct property_reading *reading = &sight->event.value.reading;
   (void)lasted;
-  if (!has_held(sight, now))
+  if (!has_held(sight, world_now(world)))
     text_format(output, "check failed: %s of %s has not been %s for long enough\n",
                 reading->property, reading->name, reading->value);
 }
@@ -401,9 +402,9 @@ static bool begin_within(struct scenario *scenario, const struct words *words,
   return check_read_duration(scenario, &words->word[2], &sight->limit);
 }
 
-static void end_within(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+static void end_within(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                        struct text *output) {
-  (void)now;
+  (void)world;
   if (lasted > sight->limit) {
     text_add(output, "check failed: it took ");
     check_print_time(output, lasted);
@@ -420,7 +421,8 @@ static const struct {
   void (*on_step)(void *context, struct scenario *past);
   void (*on_command)(void *context, const char *line);
   void (*on_report)(void *context, struct scenario *past);
-  void (*end)(const struct course_sight *sight, uint64_t now, uint64_t lasted, struct text *output);
+  void (*end)(const struct course_sight *sight, const struct world *world, uint64_t lasted,
+              struct text *output);
 } checks[] = {
     {"ever", 0, 0, "", "", begin_events, look_for_events, NULL, catch_up_with_ever, end_ever},
     {"never", 0, 0, "", "", begin_events, look_for_forbidden, NULL, catch_up_with_events,
@@ -487,12 +489,13 @@ uint64_t course_check_due(const struct course_sight *sight) {
                                                               : UINT64_MAX;
 }
 
-bool course_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+bool course_check_end(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                       struct text *output) {
   struct text found = {.bytes = NULL};
-  bool is_misspelt = sight->other.is_deed && deed_check_lacks_object(&sight->other.deed, &found);
+  bool is_misspelt =
+      sight->other.is_deed && deed_check_lacks_object(&sight->other.deed, world, &found);
   if (!is_misspelt)
-    checks[sight->kind].end(sight, now, lasted, &found);
+    checks[sight->kind].end(sight, world, lasted, &found);
   if (sight->sentence != NULL && (found.used > 0 || found.failed)) {
     text_format(output, "check failed: %s\n", sight->sentence);
   } else if (found.used > 0) {
@@ -589,8 +592,7 @@ bool course_check(struct scenario *scenario, const struct words *words) {
     return false;
   if (sight.event.value.is_forbidden && sight.test.is_counting)
     sight.test.is_passed = true;
-  scenario->failed =
-      !course_check_end(&sight, world_now(scenario->world), lasted, &scenario->output);
+  scenario->failed = !course_check_end(&sight, scenario->world, lasted, &scenario->output);
   history_note(scenario, words, &sight);
   if (!scenario->failed)
     outage_forecast_note_absence(scenario, &sight);

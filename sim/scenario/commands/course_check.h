@@ -111,7 +111,7 @@ bool course_check_begin(struct scenario *scenario, const struct words *words,
 struct course_watch course_check_watch(struct course_sight *sight);
 
 /* Prints a message if the check failed, as command_check() does.  Returns whether it holds. */
-bool course_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+bool course_check_end(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                       struct text *output);
 
 /* The time at which a `check for` or `held` will be met if its property keeps the value. UINT64_MAX

@@ -253,19 +253,20 @@ static void add_object(const char *property, const char *name, struct text *text
   text_add(text, name);
 }
 
-static const char *hint_for_unknown(const struct deed_sight *sight, size_t place,
-                                    const char *name) {
+static const char *hint_for_unknown(const struct deed_sight *sight, const struct world *world,
+                                    size_t place, const char *name) {
   bool is_unknown_resource = sight->kind == OBJECT_RESOURCE && (sight->known >> place & 1) == 0;
-  return is_unknown_resource && sight->present != NULL ? resource_hint_note(sight->present, name)
-                                                       : "";
+  return is_unknown_resource ? resource_hint_note(world_view(world, 0), name) : "";
 }
 
-bool deed_check_lacks_object(const struct deed_sight *sight, struct text *output) {
+bool deed_check_lacks_object(const struct deed_sight *sight, const struct world *world,
+                             struct text *output) {
   char name[NAME_BYTES_MAX];
   for (size_t i = 0; sight->deed != DEED_ADDED && name_at(&sight->names, i, name); i++)
     if ((sight->known >> i & 1) == 0 && !name_pattern_is(name)) {
       text_format(output, "check failed: there is no %s '%s'%s\n",
-                  property_reading_kind_word(sight->kind), name, hint_for_unknown(sight, i, name));
+                  property_reading_kind_word(sight->kind), name,
+                  hint_for_unknown(sight, world, i, name));
       return true;
     }
   return false;
@@ -289,21 +290,22 @@ const char *deed_check_spared_object(const struct deed_sight *sight,
   return NULL;
 }
 
-void deed_check_end(const struct deed_sight *sight, struct text *output) {
+void deed_check_end(const struct deed_sight *sight, const struct world *world,
+                    struct text *output) {
   char name[NAME_BYTES_MAX];
   if (sight->forbidden && sight->done != 0) {
     text_add(output, "check failed: ");
     add_object(sight->property, sight->first, output);
     text_format(output, " was %s\n", deed_phrase(sight->deed));
   } else if (sight->forbidden) {
-    (void)deed_check_lacks_object(sight, output);
+    (void)deed_check_lacks_object(sight, world, output);
   }
   for (size_t i = 0; !sight->forbidden && name_at(&sight->names, i, name); i++)
     if ((sight->done >> i & 1) == 0) {
       text_add(output, "check failed: ");
       add_object(sight->property, name, output);
       text_format(output, " was not %s%s\n", deed_phrase(sight->deed),
-                  hint_for_unknown(sight, i, name));
+                  hint_for_unknown(sight, world, i, name));
       return;
     }
 }

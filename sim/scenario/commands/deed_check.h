@@ -57,7 +57,8 @@ bool deed_check_is_done(const struct deed_sight *sight);
 
 /* Prints a message and returns true if no object has had one of the plain names.  A limit with a
  * misspelt name would be met whatever the trainee does. */
-bool deed_check_lacks_object(const struct deed_sight *sight, struct text *output);
+bool deed_check_lacks_object(const struct deed_sight *sight, const struct world *world,
+                             struct text *output);
 
 /* Copies a name with wildcards that no object has matched.  Returns false if there is none. */
 bool deed_check_idle_pattern(const struct deed_sight *sight, char pattern[NAME_BYTES_MAX]);
@@ -66,7 +67,7 @@ bool deed_check_idle_pattern(const struct deed_sight *sight, char pattern[NAME_B
 const char *deed_check_spared_object(const struct deed_sight *sight, const struct cluster *cluster);
 
 /* Prints a message if the check failed. */
-void deed_check_end(const struct deed_sight *sight, struct text *output);
+void deed_check_end(const struct deed_sight *sight, const struct world *world, struct text *output);
 
 /* Appends what the check requires.  Returns false if the check is invalid. */
 bool deed_check_sentence(const struct words *check, struct text *sentence);

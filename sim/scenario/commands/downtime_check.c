@@ -73,8 +73,8 @@ bool downtime_check_begin(struct scenario *scenario, const struct words *words,
 }
 
 /* Reports the VM with the longest downtime. */
-void downtime_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
-                        struct text *output) {
+void downtime_check_end(const struct course_sight *sight, const struct world *world,
+                        uint64_t lasted, struct text *output) {
   const char *name = sight->guests.name;
   uint64_t longest = 0;
   bool foreseen = false, has_run = false;
@@ -82,7 +82,7 @@ void downtime_check_end(const struct course_sight *sight, uint64_t now, uint64_t
   for (size_t i = 0; i < sight->guests.count; i++) {
     const struct watched_guest *guest = &sight->guests.guest[i];
     has_run = has_run || guest->has_run;
-    uint64_t total = guest->total + (guest->down ? now - sight->guests.since : 0);
+    uint64_t total = guest->total + (guest->down ? world_now(world) - sight->guests.since : 0);
     bool will_exceed =
         total < sight->limit && (guest->stays_down || guest->total + guest->rest >= sight->limit);
     if (will_exceed)

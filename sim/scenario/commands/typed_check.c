@@ -65,9 +65,9 @@ bool typed_check_begin(struct scenario *scenario, const struct words *words,
          scenario_bad(scenario, words->word[3].column, "expected a part of a command");
 }
 
-void typed_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+void typed_check_end(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                      struct text *output) {
-  (void)now, (void)lasted;
+  (void)world, (void)lasted;
   if (sight->command.found[0] != '\0')
     text_format(output, "check failed: %s\n", sight->command.found);
 }

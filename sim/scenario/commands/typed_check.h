@@ -6,7 +6,7 @@
 bool typed_check_begin(struct scenario *scenario, const struct words *words,
                        struct course_sight *sight);
 void typed_check_command(void *context, const char *line);
-void typed_check_end(const struct course_sight *sight, uint64_t now, uint64_t lasted,
+void typed_check_end(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                      struct text *output);
 
 #endif
