@@ -2,7 +2,12 @@
 #include <stdio.h>
 #include <string.h>
 
-char resource_hint[];
+char resource_hint[], resource_hint_missing[];
+
+const char *resource_hint_suggest(const char *resource) {
+  (void)snprintf(resource_hint, sizeof resource_hint, "; did you mean '%s'?", resource);
+  return resource_hint;
+}
 
 static uint32_t find_present(const struct cluster *cluster, enum object_kind kind,
                              const char *name) {
@@ -27,8 +32,7 @@ const char *resource_hint_note(const struct cluster *cluster, const char *name) 
   uint32_t resource = vm == CLUSTER_NONE ? CLUSTER_NONE : cluster_vm(cluster, vm)->resource;
   resource_hint[0] = '\0';
   if (resource != CLUSTER_NONE && !cluster_is_deleted(cluster, OBJECT_RESOURCE, resource))
-    (void)snprintf(resource_hint, sizeof resource_hint, "; did you mean '%s'?",
-                   cluster_name(cluster, OBJECT_RESOURCE, resource));
+    return resource_hint_suggest(cluster_name(cluster, OBJECT_RESOURCE, resource));
   return resource_hint;
 }
 

@@ -7,6 +7,13 @@
  * "; did you mean 'Virtual Machine SQL01'?".  Whoever reads it clears it before the request. */
 extern char resource_hint[NAME_BYTES_MAX + sizeof "; did you mean ''?"];
 
+/* The last name of a resource that could not be opened, or "".  A real cluster gives no hint, so
+ * one is looked up for this name if the error is reported. */
+extern char resource_hint_missing[NAME_BYTES_MAX];
+
+/* Makes the hint suggest this resource, and returns it. */
+const char *resource_hint_suggest(const char *resource);
+
 /* Sets the hint for a name that no resource has, and returns it. */
 const char *resource_hint_note(const struct cluster *cluster, const char *name);
 

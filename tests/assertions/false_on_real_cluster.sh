@@ -130,6 +130,24 @@ expect 0 '' wsfcsim run cluster.scn --db nodes.db
 echo 'check group web OwnerNode not B' >t.scn # only the cluster knows B
 expect 0 '1 passed' env WSFCSIM_DB=nodes.db wsfcsim run t.scn --backend win32 --library "$build/libclusapi.so.0"
 
+# --- a VM's name in place of its resource's gets the simulator's hint ---
+for line in 'check resource web State Online' 'await resource WEB State not Failed within 10ms'; do
+  write "$line"
+  expect 1 " is ERROR_RESOURCE_NOT_FOUND; did you mean 'Virtual Machine web'[?]\$" real t.scn
+done
+for line in 'check resource typo State Online' 'check resource "Cluster Group" State Online' 'check vm idle VmState Off'; do
+  write "$line"
+  expect 1 ' is ERROR_RESOURCE_NOT_FOUND$' real t.scn
+done
+write 'Get-ClusterResource web' 'Move-ClusterVirtualMachineRole "Cluster Group" -Node B' 'Stop-ClusterResource web' \
+  'control web CLUSCTL_RESOURCE_GET_NAME' 'Get-ClusterResource typo' \
+  "Set-ClusterResourceDependency 'Virtual Machine web' '[Virtual Machine Configuration web] and [web]'" \
+  "(Get-ClusterGroup web).Name = 'Shop'" 'Get-ClusterResource web' \
+  "(Get-ClusterResource 'Virtual Machine web').Name = 'SCVMM web'" 'Get-ClusterResource Shop'
+expect 0 ' rewritten' wsfcsim run t.scn --rewrite
+expect 0 '^6$' grep -c 'did you mean' t.scn
+expect 0 '1 passed' real t.scn --allow-changes
+
 # --- nothing is changed first ---
 expect 0 '' wsfcsim run cluster.scn --db standing.db
 write "$move" 'check node B VMs 0'

@@ -63,6 +63,8 @@ static void judges_assertions(const char *owner, const char *other) {
   EXPECT(WsfcsimRun("await role SQL01 OwnerNode not NDOE2 within 1s") == WSFCSIM_INVALID_LINE);
   EXPECT(WsfcsimRun("check role SQL01 OwnerNode not NDOE2") == WSFCSIM_INVALID_LINE);
   EXPECT(strstr(WsfcsimReason(), "no host 'NDOE2'") != NULL);
+  EXPECT(WsfcsimRun("check resource SQL01 State Online") == WSFCSIM_ASSERTION_FAILED);
+  EXPECT(strstr(WsfcsimReason(), "did you mean 'Virtual Machine SQL01'?") != NULL);
   EXPECT(WsfcsimRun(NULL) == WSFCSIM_INVALID_LINE);
   EXPECT(answer_has(WsfcsimCommand("check vm SQL01 VmState Running"), "\"succeeded\":true"));
   EXPECT(answer_has(WsfcsimCommandEx("check vm SQL01 VmState Off", NULL, NULL), "\"failed\":true"));

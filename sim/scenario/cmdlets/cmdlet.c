@@ -3,6 +3,7 @@
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/cmdlets/error_record.h"
 #include "sim/scenario/language/scenario_gaps.h"
+#include "sim/scenario/reading/real_cluster_names.h"
 #include "sim/text/characters.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -123,6 +124,7 @@ report_outcome(struct cmdlet *cmdlet, uint32_t status, const char *id, const cha
   scenario_note_status(scenario, status);
   size_t begin = scenario->output.used;
   text_format(&scenario->output, "%s : %s\n", cmdlet->name, sentence);
+  real_cluster_note_hint(scenario, status);
   const char *reason = status == WIN32_SUCCESS ? NULL : scenario_reason(scenario, status);
   if (reason != NULL)
     text_format(&scenario->output, "    %s (%s, %u)\n", reason, win32_status_name(status), status);

@@ -4,6 +4,7 @@
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/reading/cluster_reader.h"
 #include "sim/scenario/reading/object_access.h"
+#include "sim/scenario/reading/real_cluster_names.h"
 #include <string.h>
 
 enum { BUFFER_MAX = OBJECT_LIST_ROOM };
@@ -190,6 +191,7 @@ bool command_control(struct scenario *scenario, const struct words *words) {
   }
   if (status == WIN32_CALL_NOT_IMPLEMENTED)
     scenario_note_gap(scenario, "control code", "%s", words->word[2].text);
+  real_cluster_note_hint(scenario, status);
   scenario_print_status(scenario, status);
   if (status == WIN32_SUCCESS && returned <= line.room)
     print_output(scenario, line.out, returned);

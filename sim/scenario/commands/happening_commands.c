@@ -181,9 +181,10 @@ static bool await_value(struct scenario *scenario, const struct words *words) {
       (turn != NULL && turn->state == TURN_USED))
     return true;
   bool is_one_of_several = reading->name != words->word[2].text;
-  scenario_fail(scenario, "not within %s: %s%s%s is %s%s", words->word[last].text,
+  const char *hint = property_reading_hint(reading);
+  scenario_fail(scenario, "not within %s: %s%s%s is %s%s%s", words->word[last].text,
                 reading->property, is_one_of_several ? " of " : "",
-                is_one_of_several ? reading->name : "", property_reading_word(reading),
+                is_one_of_several ? reading->name : "", property_reading_word(reading), hint,
                 is_out_of_reach(&awaited) ? ": the drain has ended"
                                           : others_turn_note_failure(turn));
   return true;

@@ -186,12 +186,14 @@ static bool check_present_value(struct scenario *scenario, const struct words *w
     return false;
   if (!absent && check_finds_value(&reading, negated))
     return true;
-  if (own != NULL)
+  if (own != NULL) {
     scenario_fail(scenario, "check failed: %s", own);
-  else
-    scenario_fail(scenario, "check failed: %s of %s is %s", reading.property, reading.name,
-                  property_reading_word(&reading)[0] != '\0' ? property_reading_word(&reading)
-                                                             : "empty");
+    return true;
+  }
+  const char *hint = property_reading_hint(&reading);
+  const char *found = property_reading_word(&reading);
+  scenario_fail(scenario, "check failed: %s of %s is %s%s", reading.property, reading.name,
+                found[0] != '\0' ? found : "empty", hint);
   return true;
 }
 

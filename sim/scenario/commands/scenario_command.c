@@ -490,7 +490,7 @@ static bool run_line(struct scenario *scenario, const char *line) {
 
 bool scenario_execute(struct scenario *scenario, const char *line) {
   scenario->error[0] = '\0';
-  resource_hint[0] = '\0';
+  resource_hint[0] = resource_hint_missing[0] = '\0';
   text_clear(&scenario->note);
   scenario->refused = scenario->failed = scenario->stopped = false;
   scenario->error_status = WIN32_SUCCESS;

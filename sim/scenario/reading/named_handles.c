@@ -1,7 +1,10 @@
 #include "sim/scenario/reading/named_handles.h"
 #include "model/state/status.h"
+#include "sim/requests/resource_hint.h"
 #include "sim/requests/world_differences.h"
 #include "sim/scenario/reading/missing_function.h"
+#include <stdio.h>
+#include <string.h>
 
 void *handles_adopt(struct handles *handles, enum control_object kind, void *handle) {
   assert(handles->count < sizeof handles->kinds);
@@ -49,7 +52,9 @@ void *handles_open(struct handles *handles, enum control_object kind, const char
   /* Older versions of Windows have only the function without Ex. */
   if (handle == NULL && handles->only_reads && is_missing_function(handles->api->GetLastError()))
     handle = open_by_kind(handles, kind, wide, false);
-  return handles_adopt(handles, kind, handle);
+  if (handles_adopt(handles, kind, handle) == NULL && kind == CONTROL_OBJECT_RESOURCE)
+    (void)snprintf(resource_hint_missing, sizeof resource_hint_missing, "%s", name);
+  return handle;
 }
 
 static bool widen_new_name(struct handles *handles, const char *name,
@@ -134,6 +139,19 @@ uint32_t handles_move_resource(const struct scenario *scenario, HCLUSTER cluster
   return handles_close(&handles);
 }
 
+/* ClusAPI does not say which resource of an expression is missing, and the hint needs its name. */
+static void find_missing_provider(const struct scenario *scenario, HCLUSTER cluster,
+                                  const char *expression) {
+  char name[NAME_BYTES_MAX];
+  for (const char *at = strchr(expression, '['); at != NULL; at = strchr(at + 1, '[')) {
+    struct handles handles = handles_to_read(scenario, cluster);
+    (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(at + 1, "]"), at + 1);
+    (void)handles_open(&handles, CONTROL_OBJECT_RESOURCE, name);
+    if (handles_close(&handles) != WIN32_SUCCESS)
+      return;
+  }
+}
+
 uint32_t handles_set_dependency(const struct scenario *scenario, HCLUSTER cluster, const char *name,
                                 const char *expression) {
   struct handles handles = handles_of(scenario, cluster);
@@ -142,6 +160,8 @@ uint32_t handles_set_dependency(const struct scenario *scenario, HCLUSTER cluste
     return WIN32_INVALID_PARAMETER;
   HRESOURCE resource = handles_open(&handles, CONTROL_OBJECT_RESOURCE, name);
   HANDLES_CALL(handles, SetClusterResourceDependencyExpression(resource, wide));
+  if (resource != NULL && handles.status == WIN32_RESOURCE_NOT_FOUND && scenario->world == NULL)
+    find_missing_provider(scenario, cluster, expression);
   return handles_close(&handles);
 }
 

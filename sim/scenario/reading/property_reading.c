@@ -5,9 +5,11 @@
 #include "model/nodes/membership.h"
 #include "model/reports/describe.h"
 #include "model/resources/resource.h"
+#include "sim/requests/resource_hint.h"
 #include "sim/requests/world_questions.h"
 #include "sim/scenario/reading/hardware_reading.h"
 #include "sim/scenario/reading/object_access.h"
+#include "sim/scenario/reading/real_cluster_names.h"
 #include "sim/scenario/reading/real_cluster_property.h"
 #include "sim/scenario/reading/value_names.h"
 #include <stdio.h>
@@ -234,6 +236,16 @@ const char *property_reading_word(const struct property_reading *reading) {
   const char *word = NULL;
   uint32_t status = read_property(reading, &number, &word);
   return status == WIN32_SUCCESS ? word : win32_status_name(status);
+}
+
+const char *property_reading_hint(const struct property_reading *reading) {
+  uint64_t number = 0;
+  const char *word = NULL;
+  if (reading->scenario->world != NULL || reading->kind != OBJECT_RESOURCE ||
+      read_property(reading, &number, &word) != WIN32_RESOURCE_NOT_FOUND)
+    return "";
+  real_cluster_note_hint(reading->scenario, WIN32_RESOURCE_NOT_FOUND);
+  return resource_hint;
 }
 
 static const char *const kind_words[OBJECT_KIND_COUNT] = {

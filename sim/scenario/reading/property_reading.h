@@ -56,6 +56,10 @@ bool property_reading_is_final(const struct property_reading *reading);
 /* What it is now, as a word; the name of the status where it cannot be read. */
 const char *property_reading_word(const struct property_reading *reading);
 
+/* The end of a failure's message: the hint of resource_hint.h if a real cluster lacks the resource,
+ * or "".  Call it before property_reading_word(), whose word it can overwrite. */
+const char *property_reading_hint(const struct property_reading *reading);
+
 /* Whether `check` or `await` names a property that only a simulated cluster can tell. */
 bool property_reading_needs_world(const struct words *words);
 
