@@ -269,7 +269,7 @@ head -n 3 hosts.csv >two-hosts.csv
 table standalone-hosts.csv Host,MemoryGB HV3,128
 says 0 'the name of standalone-hosts.csv calls HV3 unavailable' three-vms.csv two-hosts.csv standalone-hosts.csv
 
-table french.csv 'Nom de la VM;Hôte;État;Mémoire (Go)' 'A;HV1;En cours d’exécution;4'
+table french.csv 'Nom de la VM;Hôte;État;Mémoire (Go)' "A;HV1;En cours d’exécution;4"
 imports 'HV1 128GiB; HV2 128GiB; HV3 128GiB; A on HV1 4GiB' french.csv hosts.csv
 
 # --- a ranking is no priority ---
