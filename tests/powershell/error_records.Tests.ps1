@@ -28,6 +28,31 @@ Describe 'An error record' -ForEach @(
     }
 }
 
+Describe 'The name of a VM in place of its resource' {
+    BeforeAll {
+        $null = Start-SimulatedCluster $PSScriptRoot/cluster.scn
+        (Get-ClusterResource 'Virtual Machine WEB01').Name = 'SCVMM WEB01'
+    }
+
+    It 'gets a hint from <Run>' -ForEach @(
+        @{ Run = { Get-ClusterResource SQL01 }; Meant = 'Virtual Machine SQL01' }
+        @{ Run = { Get-ClusterResource web01 }; Meant = 'SCVMM WEB01' }
+        @{ Run = { Stop-ClusterResource SQL01 }; Meant = 'Virtual Machine SQL01' }
+        @{ Run = { Get-ClusterOwnerNode -Resource SQL01 }; Meant = 'Virtual Machine SQL01' }
+        @{ Run = { Get-ClusterResourceDependency SQL01 }; Meant = 'Virtual Machine SQL01' }
+        @{ Run = { Add-ClusterResourceDependency Share SQL01 }; Meant = 'Virtual Machine SQL01' }
+        @{ Run = { Set-ClusterResourceDependency Share '[Disk] and [SQL01]' }; Meant = 'Virtual Machine SQL01' }
+    ) {
+        (Get-Failure $Run).Exception.Message | Should -BeLike "*; did you mean '$Meant'[?] (ERROR_RESOURCE_NOT_FOUND, 5007)"
+    }
+
+    It 'gives no hint for <_>, and runs no part of it' -ForEach 'Files', 'SQL`*', "x'; Stop-VM SQL01 -TurnOff; '", "x`nStop-VM SQL01 -TurnOff" {
+        $name = $_
+        (Get-Failure { Get-ClusterResource $name }).Exception.Message | Should -BeLike '*no resource has this name (ERROR_*'
+        (Get-VM SQL01 -ComputerName NODE1).State | Should -Be Running
+    }
+}
+
 Describe 'An error of a remote script block' {
     It 'keeps its ID' {
         $null = Start-SimulatedCluster $PSScriptRoot/cluster.scn

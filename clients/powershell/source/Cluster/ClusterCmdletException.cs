@@ -8,8 +8,9 @@ namespace Microsoft.FailoverClusters.PowerShell
     {
         private const int FileNotFound = 2,
             BadArguments = 160,
-            NotFound = 1168,
-            ResourceNotFound = 5007;
+            NotFound = 1168;
+
+        internal const int ResourceNotFound = 5007;
 
         /// <summary>The Win32 status, or 0 if the error did not come from a ClusAPI call.</summary>
         public int ErrorCode { get; }
@@ -27,10 +28,14 @@ namespace Microsoft.FailoverClusters.PowerShell
         internal string Id { get; private set; }
         internal ErrorCategory Category { get; private set; }
 
-        internal ClusterCmdletException(string sentence, int status = 0)
-            : base(Sentence(sentence, status))
+        /// <summary>The library's text for the status, or null for the usual one.</summary>
+        internal string Reason { get; }
+
+        internal ClusterCmdletException(string sentence, int status = 0, string reason = null)
+            : base(Sentence(sentence, status, reason))
         {
             ErrorCode = status;
+            Reason = reason;
         }
 
         internal ClusterCmdletException(string sentence, Exception inner)
@@ -52,20 +57,16 @@ namespace Microsoft.FailoverClusters.PowerShell
             new ClusterCmdletException(status, sentence);
 
         /// <summary>An error of the library's answer.</summary>
-        internal static ClusterCmdletException From(Wsfcsim.Record error)
-        {
-            int status = unchecked((int)error.Get<uint>("status"));
-            string reason = status == 0 ? "" : "\n    " + Wsfcsim.Win32Status.Describe(status, error.Text("reason"));
-            return new ClusterCmdletException(status, error.Text("message") + reason)
+        internal static ClusterCmdletException From(Wsfcsim.Record error) =>
+            new(error.Text("message"), unchecked((int)error.Get<uint>("status")), error.Text("reason"))
             {
                 Id = error.Get<string>("id"),
                 Category = error.Get<ErrorCategory?>("category") ?? ErrorCategory.NotSpecified,
             };
-        }
 
-        private static string Sentence(string sentence, int status)
+        private static string Sentence(string sentence, int status, string given)
         {
-            string reason = status == 0 ? null : Wsfcsim.Win32Status.Describe(status);
+            string reason = status == 0 ? null : Wsfcsim.Win32Status.Describe(status, given);
             return sentence == null ? reason
                 : reason == null ? sentence
                 : sentence + "\n    " + reason;
@@ -73,7 +74,7 @@ namespace Microsoft.FailoverClusters.PowerShell
 
         /// <summary>Returns the same status with a new message. A terminating error is unchanged.</summary>
         internal ClusterCmdletException About(string sentence) =>
-            EndsCommand ? this : new ClusterCmdletException(sentence, ErrorCode);
+            EndsCommand ? this : new ClusterCmdletException(sentence, ErrorCode, Reason);
 
         internal static ClusterCmdletException NoConnection(string name, int status) =>
             new ClusterCmdletException(

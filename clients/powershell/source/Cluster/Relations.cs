@@ -5,6 +5,7 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
 using System.Text.RegularExpressions;
+using System.Text.RegularExpressions;
 using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
@@ -208,8 +209,20 @@ namespace Wsfcsim
         internal static void Set(ClusterCmdlet cmdlet) =>
             cmdlet.Each(cmdlet.Resources("Resource"), resource =>
                 ClusterCmdlet.Ask(resource, $"The dependencies of '{resource}' could not be set.", handle =>
-                    ClusApi.SetClusterResourceDependencyExpression(handle.Value, cmdlet.Value("Dependency", ""))
+                    SetExpression(handle, cmdlet.Value("Dependency", ""))
                 )
             );
+
+        private static int SetExpression(ClusterHandle resource, string expression)
+        {
+            int status = ClusApi.SetClusterResourceDependencyExpression(resource.Value, expression);
+            if (status != ClusterCmdletException.ResourceNotFound)
+                return status;
+            string reason = Regex
+                .Matches(expression, @"\[([^\]]*)\]")
+                .Select(provider => ClusterHandle.ReasonWithHint(status, provider.Groups[1].Value))
+                .FirstOrDefault(found => found != null);
+            throw new ClusterCmdletException(null, status, reason);
+        }
     }
 }

@@ -175,7 +175,24 @@ namespace Wsfcsim
             int status = ClusApi.GetLastError();
             throw status == ServerUnavailable || status == EndpointNotRegistered
                 ? ClusterCmdletException.NoConnection(clusterName, status)
-                : new ClusterCmdletException(null, status);
+                : new ClusterCmdletException(null, status, ReasonWithHint(status, name));
+        }
+
+        // ClusAPI returns only a status. For the name of a VM or its role, the library's cmdlet suggests the resource.
+        internal static string ReasonWithHint(int status, string name)
+        {
+            if (status != ClusterCmdletException.ResourceNotFound)
+                return null;
+            using var own = new OwnRequests();
+            try
+            {
+                Answer answer = Library.Ask("Get-ClusterResource " + Lines.Exact(name));
+                return answer.Errors.FirstOrDefault(error => error.ErrorCode == status)?.Reason;
+            }
+            catch (ClusterCmdletException)
+            {
+                return null; // no line can hold this name
+            }
         }
 
         public void Dispose()
