@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 /* Of libclusapi.so. */
-ULONGLONG WINAPI WsfcsimTickCount(void);
+ULONGLONG WINAPI WsfcsimClockLead(void);
 BOOL WINAPI WsfcsimJumpToEvent(HANDLE event, DWORD milliseconds);
 
 enum { DESCRIPTORS_MAX = 1 << 20 };
@@ -43,8 +43,15 @@ DWORD WINAPI SleepEx(DWORD milliseconds, BOOL alertable) {
   return 0;
 }
 
+static ULONGLONG real_ticks_plus(ULONGLONG microseconds) {
+  struct timespec now;
+  clock_gettime(CLOCK_MONOTONIC, &now);
+  return (ULONGLONG)now.tv_sec * 1000 + ((ULONGLONG)now.tv_nsec / 1000 + microseconds) / 1000;
+}
+
+/* WsfcsimTickCount() may be that of wsfcsim-real, which does not jump with a server. */
 ULONGLONG WINAPI GetTickCount64(void) {
-  return WsfcsimTickCount();
+  return real_ticks_plus(WsfcsimClockLead());
 }
 
 DWORD WINAPI GetTickCount(void) {
@@ -227,11 +234,7 @@ struct time_limit {
 };
 
 static ULONGLONG read_clock_of(const struct time_limit *limit) {
-  struct timespec now;
-  if (limit->port_count > 0)
-    return WsfcsimTickCount();
-  clock_gettime(CLOCK_MONOTONIC, &now);
-  return (ULONGLONG)now.tv_sec * 1000 + (ULONGLONG)now.tv_nsec / 1000000;
+  return limit->port_count > 0 ? GetTickCount64() : real_ticks_plus(0);
 }
 
 static struct time_limit begin_limit(DWORD count, const HANDLE *handles, DWORD milliseconds) {

@@ -15,6 +15,9 @@ expect 0 '' diff declared simulated
 compile plain_suite.c plain_suite wsfcsim-real
 expect 0 '^as documented' served "$cluster" ./plain_suite NODE1 NODE2
 
+compile time_limit.c time_limit 'wsfcsim-real clusapi-win32'
+expect 0 '^timed out' wsfcsim serve -- ./time_limit
+
 # The program calls no function of ClusAPI, and still gets libclusapi.so, after wsfcsim-real.
 compile real_lines.c real_lines wsfcsim-real
 run() { line=$1 && shift && echo "$line" | "$@"; }
