@@ -1,5 +1,6 @@
 /* Checks that the rows of hosts are nodes.  A footer such as "Free, 184", a spare in the store room
  * or a backup server would otherwise take the VMs of a host that fails. */
+#include "sim/estate/given_meanings.h"
 #include "sim/estate/host_names.h"
 #include "sim/estate/host_rows.h"
 #include "sim/estate/machine_rows.h"
@@ -119,6 +120,29 @@ static bool compare_lists(struct estate_reading *reading, const struct listed_ho
   return false;
 }
 
+/* A list of "servers" can have VMs.  Returns true if a host without VMs is itself a listed VM. */
+static bool refuse_machines(struct estate_reading *reading, const struct hosts_in_use *used) {
+  uint64_t refused = 0; /* one row stands for its table */
+  for (const struct listed_host *listed = reading->hosts;
+       listed < reading->hosts + reading->host_count; listed++) {
+    if ((name_index_find(&reading->machine_names, listed->host.listed) == NAME_INDEX_NONE &&
+         name_index_find(&reading->machine_names, listed->host.name) == NAME_INDEX_NONE) ||
+        (refused & estate_table_bit(&listed->row)) != 0 ||
+        evidence_of(reading->estate, listed, used) == EVIDENCE_OF_NODE ||
+        name_set_has_host(&used->with_machine, listed->host.listed))
+      continue;
+    struct text advice = {0};
+    given_advise_table(listed->row.source->file->path, "vms", &advice);
+    (void)estate_wrong(&listed->row, FIELD_NAME,
+                       "expected a host, but a list of VMs has this name; remove the rows of VMs, "
+                       "or if all rows are VMs, use %s",
+                       text_get(&advice));
+    text_free(&advice);
+    refused |= estate_table_bit(&listed->row);
+  }
+  return refused != 0;
+}
+
 static void check_rows(struct estate_reading *reading, const struct hosts_in_use *used) {
   const struct listed_host *hosts = reading->hosts, *end = hosts + reading->host_count;
   struct string_list doubted = {0};
@@ -154,7 +178,7 @@ static void check_rows(struct estate_reading *reading, const struct hosts_in_use
 bool estate_check_nodes(struct estate_reading *reading) {
   struct hosts_in_use used = {0};
   bool ok = find_hosts_in_use(reading, &used);
-  if (ok)
+  if (ok && !refuse_machines(reading, &used))
     check_rows(reading, &used);
   name_set_free(&used.with_machine);
   name_set_free(&used.with_role);

@@ -184,6 +184,14 @@ static void supply_missing_kind(struct sorting *sorting) {
   }
 }
 
+/* `line` ends with the advice for VMs. */
+static void refuse_doubtful_hosts(struct sorting *sorting, size_t table, struct text *line) {
+  text_add(line, "; for hosts, use ");
+  given_advise_table(sorting->reading->estate->files[table].path, "hosts", line);
+  refuse_table(sorting, table, line);
+  sorting->reading->estate->needs = "--column";
+}
+
 /* "Hostname" beside "Hyper-V Host" is the name of a VM, which must not become a spare host. */
 static void refuse_guests_as_hosts(struct sorting *sorting, size_t table) {
   const struct planner_file *file = &sorting->reading->estate->files[table];
@@ -194,10 +202,27 @@ static void refuse_guests_as_hosts(struct sorting *sorting, size_t table) {
   text_format(&line, "%s: two columns name hosts, so the rows could be VMs or hosts; for VMs, use ",
               file->path);
   given_advise_header(file->format->column(file, guests), "name", &line);
-  text_add(&line, "; for hosts, use ");
-  given_advise_table(file->path, "hosts", &line);
-  refuse_table(sorting, table, &line);
-  sorting->reading->estate->needs = "--column";
+  refuse_doubtful_hosts(sorting, table, &line);
+}
+
+/* "Server" beside "Runs on" is a VM too, although the second header is not known. */
+static void refuse_placed_as_hosts(struct sorting *sorting, size_t table) {
+  const struct planner_file *file = &sorting->reading->estate->files[table];
+  const struct estate_header *header = &sorting->headers[table];
+  size_t hosts = table_find_placement(file, header, &sorting->names);
+  struct text line = {0};
+  if (hosts == COLUMN_NONE)
+    return;
+  text_format(&line, "%s: %s names other hosts, so the rows could be VMs or hosts; for VMs, use ",
+              file->path, file->format->column(file, hosts));
+  given_advise_column(file, header->as[ROWS_HOSTS].field[FIELD_NAME].column, "name", &line);
+  text_add(&line, " ");
+  given_advise_column(file, hosts, "host", &line);
+  refuse_doubtful_hosts(sorting, table, &line);
+}
+
+static bool is_guessed_to_list_hosts(const struct sorting *sorting, size_t table) {
+  return sorting->reading->sources[table].columns.rows == ROWS_HOSTS && !sorting->is_given[table];
 }
 
 /* --- tables without memory --- */
@@ -265,11 +290,11 @@ static bool collect_names(struct sorting *sorting, bool owners) {
   return name_set_finish(&names->hosts) && name_set_finish(&names->machines);
 }
 
-/* Returns false if memory runs out.  The names are collected only for the tables that need them. */
+/* Returns false if memory runs out. */
 static bool sort_tables(struct sorting *sorting) {
   const struct estate_reading *reading = sorting->reading;
   size_t count = reading->estate->file_count;
-  bool has_ambiguous = false, has_open = false;
+  bool has_ambiguous = false;
   for (size_t i = 0; i < count; i++) {
     sort_by_header(sorting, i);
     has_ambiguous = has_ambiguous || sorting->headers[i].machines_or_hosts;
@@ -278,13 +303,14 @@ static bool sort_tables(struct sorting *sorting) {
     return false;
   sort_machines_from_hosts(sorting);
   supply_missing_kind(sorting);
-  for (size_t i = 0; i < count; i++) {
-    if (reading->sources[i].columns.rows == ROWS_HOSTS && !sorting->is_given[i])
+  for (size_t i = 0; i < count; i++)
+    if (is_guessed_to_list_hosts(sorting, i))
       refuse_guests_as_hosts(sorting, i);
-    has_open = has_open || is_open(sorting, i);
-  }
-  if (has_open && !collect_names(sorting, false))
+  if (!collect_names(sorting, false))
     return false;
+  for (size_t i = 0; i < count; i++)
+    if (is_guessed_to_list_hosts(sorting, i))
+      refuse_placed_as_hosts(sorting, i);
   for (size_t i = 0; i < count; i++)
     if (is_open(sorting, i))
       sort_by_cells(sorting, i);

@@ -198,3 +198,34 @@ size_t table_find_guests(const struct planner_file *file, const struct estate_he
   }
   return COLUMN_NONE;
 }
+
+/* A host that has such a cell itself is a partner, or the computer that made the export. */
+static bool places_most_rows(const struct planner_file *file, const struct estate_columns *hosts,
+                             size_t column, const struct listed_names *names) {
+  char name[PLANNER_VALUE_ROOM], host[PLANNER_VALUE_ROOM];
+  struct name_set placed = {0};
+  size_t count = 0;
+  for (size_t row = 0; row < file->row_count; row++) {
+    read_name(file, hosts, row, name);
+    planner_file_value(file, row, column, host);
+    if (name_set_has_host(&names->hosts, host))
+      name_set_add_host(&placed, name);
+  }
+  bool is_searched = name_set_finish(&placed) && placed.index.count > 0;
+  for (size_t row = 0; is_searched && row < file->row_count; row++) {
+    read_name(file, hosts, row, name);
+    planner_file_value(file, row, column, host);
+    count += name_set_has_host(&names->hosts, host) && !name_set_has_host(&placed, host) &&
+             !host_name_ends_alike(name, host);
+  }
+  name_set_free(&placed);
+  return 2 * count > file->row_count;
+}
+
+size_t table_find_placement(const struct planner_file *file, const struct estate_header *header,
+                            const struct listed_names *names) {
+  for (size_t column = 0; column < file->column_count; column++)
+    if (places_most_rows(file, &header->as[ROWS_HOSTS], column, names))
+      return column;
+  return COLUMN_NONE;
+}

@@ -42,6 +42,10 @@ bool table_lists_others(const struct planner_file *file, const struct estate_hea
 /* For a table that seems to list hosts: the column that may name VMs, or COLUMN_NONE. */
 size_t table_find_guests(const struct planner_file *file, const struct estate_header *header);
 
+/* For the same: a column by which most rows are on a known host, or COLUMN_NONE. */
+size_t table_find_placement(const struct planner_file *file, const struct estate_header *header,
+                            const struct listed_names *names);
+
 /* The end of a table's path, from the name of its sheet or file. */
 const char *table_last_name(const char *path);
 

@@ -61,6 +61,22 @@ table models.csv Host,Server,MemoryGB 'HV1,Dell R650,128' 'HV2,Dell R650,128' 'H
 says 1 "$lacks_memory" vms.csv models.csv
 table guests.csv Hostname,VMHost,State,MemoryGB DB02,HV1,Running,128
 says 2 'for VMs, use --column Hostname=name' vms.csv guests.csv hosts.csv
+table servers.csv 'Server;State;RAM;Runs on' 'DB02;Running;80 GB;hv2.corp.example' 'DB03;Running;8 GB;HV3'
+says 2 "Runs on names other hosts.*use --column servers.csv:Server=name --column 'servers.csv:Runs on=host'" vms.csv servers.csv hosts.csv
+table servers.csv 'Server;State;RAM;Runs on' 'DB02;Running;8 GB;HV2'
+says 1 'servers.csv: 1 VM from' vms.csv servers.csv hosts.csv --column servers.csv:Server=name --column 'servers.csv:Runs on=host'
+table mixed.csv Server,State,MemoryGB,On HV1,Up,128, HV2,Up,128, HV3,Up,128, A,Up,80,HV1 B,Up,8,HV1 C,Up,8,HV2 D,Up,8,HV3
+says 2 'mixed.csv: On names other hosts' vms.csv mixed.csv
+table located.csv Server,State,MemoryGB,Location DB02,Running,80,HV2
+says 2 'located.csv: Location names other hosts' vms.csv located.csv hosts.csv
+table partners.csv Host,MemoryGB,Partner,Source HV1,128,HV2,HV1 HV2,128,HV3,HV1 HV3,128,HV1,HV1
+says 1 "$lacks_memory" vms.csv partners.csv
+table servers.csv Server,State,MemoryGB sql01.corp.example,Running,72 APP01,Running,32
+says 2 "servers.csv:2: Server 'sql01.corp.example': expected a host, but a list of VMs.*--table servers.csv=vms" vms.csv servers.csv hosts.csv
+table mixed.csv Server,State,MemoryGB HV1,Up,128 HV2,Up,128 HV3,Up,128 SQL01,Up,72
+says 2 "mixed.csv:5: Server 'SQL01': expected a host, but a list of VMs" vms.csv mixed.csv
+table servers.csv Server,State,MemoryGB SQL01,Running,72 APP01,Running,32
+says 1 "$lacks_memory" vms.csv servers.csv hosts.csv --table servers.csv=vms
 
 # --- two sources that disagree ---
 says 2 "vms-old.csv:2: RAM \(GB\) '48' and vms.csv:2: RAM \(GB\) '72' disagree about SQL01" vms-old.csv vms.csv hosts.csv
