@@ -1,6 +1,6 @@
 /* Checks that the rows of hosts are nodes.  A footer such as "Free, 184", a spare in the store room
  * or a backup server would otherwise take the VMs of a host that fails. */
-#include "sim/estate/given_meanings.h"
+#include "sim/estate/guest_rows.h"
 #include "sim/estate/host_names.h"
 #include "sim/estate/host_rows.h"
 #include "sim/estate/machine_rows.h"
@@ -45,20 +45,21 @@ static bool find_hosts_in_use(struct estate_reading *reading, struct hosts_in_us
   return name_set_finish(&used->with_machine) && name_set_finish(&used->with_role);
 }
 
+static bool set_has_host(const struct name_set *set, const struct estate *estate,
+                         const struct listed_host *listed) {
+  size_t index = estate_find_host(estate, listed->host.listed);
+  return name_set_has_host(set, listed->host.listed) ||
+         name_set_has_host(set, index == NAME_INDEX_NONE ? "" : estate->hosts[index].used_as);
+}
+
 static enum evidence evidence_of(const struct estate *estate, const struct listed_host *listed,
                                  const struct hosts_in_use *used) {
-  size_t index = estate_find_host(estate, listed->host.listed);
-  const char *alias = index == NAME_INDEX_NONE ? "" : estate->hosts[index].used_as;
-  if (name_set_has_host(&used->with_role, listed->host.listed) ||
-      name_set_has_host(&used->with_role, alias))
+  if (set_has_host(&used->with_role, estate, listed))
     return EVIDENCE_OF_NODE;
   if (listed->is_member)
     return EVIDENCE_OF_ROW;
-  return listed->row.source->columns.rows != ROWS_HOSTS ||
-                 name_set_has_host(&used->with_machine, listed->host.listed) ||
-                 name_set_has_host(&used->with_machine, alias)
-             ? EVIDENCE_OF_HOST
-             : EVIDENCE_NONE;
+  return listed->row.source->columns.rows != ROWS_HOSTS || listed->is_in_use ? EVIDENCE_OF_HOST
+                                                                             : EVIDENCE_NONE;
 }
 
 /* HV4 and HV1, or esx-north and esx-south. */
@@ -67,8 +68,8 @@ static bool are_named_alike(const char *a, const char *b) {
   size_t same = 0;
   while (a[same] != '\0' && text_lower(a[same]) == text_lower(b[same]))
     same++;
-  bool are_numbered = strspn(a + same, "0123456789") > 0 && strspn(b + same, "0123456789") > 0;
-  return same >= ALIKE_MIN || are_numbered || (strlen(a) == 1 && strlen(b) == 1);
+  return same >= ALIKE_MIN || host_name_differs_in_number(a, b) ||
+         (strlen(a) == 1 && strlen(b) == 1);
 }
 
 /* Without any working host, as in a list of new ones, a row is compared with all others. */
@@ -120,27 +121,11 @@ static bool compare_lists(struct estate_reading *reading, const struct listed_ho
   return false;
 }
 
-/* A list of "servers" can have VMs.  Returns true if a host without VMs is itself a listed VM. */
-static bool refuse_machines(struct estate_reading *reading, const struct hosts_in_use *used) {
-  uint64_t refused = 0; /* one row stands for its table */
-  for (const struct listed_host *listed = reading->hosts;
-       listed < reading->hosts + reading->host_count; listed++) {
-    if ((name_index_find(&reading->machine_names, listed->host.listed) == NAME_INDEX_NONE &&
-         name_index_find(&reading->machine_names, listed->host.name) == NAME_INDEX_NONE) ||
-        (refused & estate_table_bit(&listed->row)) != 0 ||
-        evidence_of(reading->estate, listed, used) == EVIDENCE_OF_NODE ||
-        name_set_has_host(&used->with_machine, listed->host.listed))
-      continue;
-    struct text advice = {0};
-    given_advise_table(listed->row.source->file->path, "vms", &advice);
-    (void)estate_wrong(&listed->row, FIELD_NAME,
-                       "expected a host, but a list of VMs has this name; remove the rows of VMs, "
-                       "or if all rows are VMs, use %s",
-                       text_get(&advice));
-    text_free(&advice);
-    refused |= estate_table_bit(&listed->row);
-  }
-  return refused != 0;
+static void mark_hosts_in_use(struct estate_reading *reading, const struct hosts_in_use *used) {
+  for (struct listed_host *listed = reading->hosts; listed < reading->hosts + reading->host_count;
+       listed++)
+    listed->is_in_use = set_has_host(&used->with_role, reading->estate, listed) ||
+                        set_has_host(&used->with_machine, reading->estate, listed);
 }
 
 static void check_rows(struct estate_reading *reading, const struct hosts_in_use *used) {
@@ -167,7 +152,7 @@ static void check_rows(struct estate_reading *reading, const struct hosts_in_use
                          "expected a host, but the row has no VM or state, and is "
                          "unlike the hosts in its name and size; remove the row, or if it is a "
                          "host, give it a State");
-    else if (has_working || !resembles)
+    else if (has_working || !resembles || is_missed)
       string_list_add(&doubted, listed->host.name);
   }
   if (!reading->estate->options->vms_only)
@@ -178,7 +163,9 @@ static void check_rows(struct estate_reading *reading, const struct hosts_in_use
 bool estate_check_nodes(struct estate_reading *reading) {
   struct hosts_in_use used = {0};
   bool ok = find_hosts_in_use(reading, &used);
-  if (ok && !refuse_machines(reading, &used))
+  if (ok)
+    mark_hosts_in_use(reading, &used);
+  if (ok && !guest_rows_refuse(reading))
     check_rows(reading, &used);
   name_set_free(&used.with_machine);
   name_set_free(&used.with_role);

@@ -100,16 +100,6 @@ static void sort_by_header(struct sorting *sorting, size_t table) {
 
 /* --- VMs or hosts --- */
 
-/* What the name of a file or sheet suggests, such as hosts.csv; else ROWS_COUNT. */
-static enum estate_rows rows_by_path(const char *path) {
-  const struct header words = header_letters(table_last_name(path));
-  if (strstr(words.letters, "host") != NULL || strstr(words.letters, "node") != NULL)
-    return ROWS_HOSTS;
-  return strstr(words.letters, "vm") != NULL || strstr(words.letters, "machine") != NULL
-             ? ROWS_MACHINES
-             : ROWS_COUNT;
-}
-
 static bool is_listed(const struct estate_reading *reading, enum estate_rows rows) {
   for (size_t i = 0; i < reading->estate->file_count; i++)
     if (reading->sources[i].columns.rows == rows)
@@ -142,7 +132,7 @@ static void sort_machines_from_hosts(struct sorting *sorting) {
              table_names_machines(&estate->files[i], header, &sorting->names))
       take_columns(sorting, i, ROWS_MACHINES);
     else if (is_open(sorting, i))
-      take_columns(sorting, i, rows_by_path(estate->files[i].path));
+      take_columns(sorting, i, table_rows_by_path(estate->files[i].path));
     undecided += is_open(sorting, i);
   }
   for (size_t i = 0; i < estate->file_count; i++) {
@@ -166,10 +156,10 @@ static void supply_missing_kind(struct sorting *sorting) {
   bool lacks_hosts = !is_listed(reading, ROWS_HOSTS), other_machines = false;
   for (size_t i = 0; i < estate->file_count; i++)
     other_machines = other_machines || (reading->sources[i].columns.rows == ROWS_MACHINES &&
-                                        rows_by_path(estate->files[i].path) != ROWS_HOSTS);
+                                        table_rows_by_path(estate->files[i].path) != ROWS_HOSTS);
   for (size_t i = 0; i < estate->file_count; i++) {
     const struct estate_source *source = &reading->sources[i];
-    bool called_hosts = rows_by_path(source->file->path) == ROWS_HOSTS;
+    bool called_hosts = table_rows_by_path(source->file->path) == ROWS_HOSTS;
     if (source->use != TABLE_READ || sorting->is_given[i])
       continue;
     if (lacks_hosts && other_machines && called_hosts && sorting->headers[i].machines_or_hosts) {

@@ -26,6 +26,15 @@ const char *table_last_name(const char *path) {
   return name;
 }
 
+enum estate_rows table_rows_by_path(const char *path) {
+  const struct header words = header_letters(table_last_name(path));
+  if (strstr(words.letters, "host") != NULL || strstr(words.letters, "node") != NULL)
+    return ROWS_HOSTS;
+  return strstr(words.letters, "vm") != NULL || strstr(words.letters, "machine") != NULL
+             ? ROWS_MACHINES
+             : ROWS_COUNT;
+}
+
 bool table_has_header(const struct planner_file *file, const char *parts) {
   for (size_t column = 0; column < file->column_count; column++)
     if (header_contains(file->format->column(file, column), parts))

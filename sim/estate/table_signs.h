@@ -46,6 +46,9 @@ size_t table_find_guests(const struct planner_file *file, const struct estate_he
 size_t table_find_placement(const struct planner_file *file, const struct estate_header *header,
                             const struct listed_names *names);
 
+/* What the name of a file or sheet suggests, such as hosts.csv; else ROWS_COUNT. */
+enum estate_rows table_rows_by_path(const char *path);
+
 /* The end of a table's path, from the name of its sheet or file. */
 const char *table_last_name(const char *path);
 

@@ -77,6 +77,22 @@ table mixed.csv Server,State,MemoryGB HV1,Up,128 HV2,Up,128 HV3,Up,128 SQL01,Up,
 says 2 "mixed.csv:5: Server 'SQL01': expected a host, but a list of VMs" vms.csv mixed.csv
 table servers.csv Server,State,MemoryGB SQL01,Running,72 APP01,Running,32
 says 1 "$lacks_memory" vms.csv servers.csv hosts.csv --table servers.csv=vms
+for marks in Type,Physical,Virtual 'Model,R650,Virtual Machine' IsVirtual,False,True; do
+  rest=${marks#*,}
+  table cmdb.csv "Server,State,MemoryGB,${marks%%,*}" "HV1,Up,128,${rest%,*}" "HV2,Up,128,${rest%,*}" "HV3,Up,128,${rest%,*}" "DB02,Up,128,${rest#*,}"
+  says 2 "cmdb.csv:5: Server 'DB02': expected a host, but its ${marks%%,*} calls it a VM" vms.csv cmdb.csv
+  says 0 "$healthy" vms.csv cmdb.csv --column "cmdb.csv:${marks%%,*}=nothing"
+done
+table linux.csv Server,State,MemoryGB,CPU HV-DB,Running,80,4 HV-WEB,Running,24,4
+table unplaced.csv VM,MemoryGB A,100 B,100 C,40
+for machines in vms.csv unplaced.csv; do
+  says 2 'linux.csv:2: .* smaller than all other hosts.*--table linux.csv=hosts.*--table linux.csv=vms' $machines linux.csv hosts.csv
+done
+says 0 'nothing shows that HV-DB and HV-WEB are' vms.csv linux.csv hosts.csv --table linux.csv=hosts
+table HV4.csv Server,MemoryGB HV4,96
+says 0 'nothing shows that HV4 is' vms.csv HV4.csv hosts.csv
+table physical.csv Server,MemoryGB BACKUP,128
+says 0 'nothing shows that BACKUP' unplaced.csv physical.csv hosts.csv
 
 # --- two sources that disagree ---
 says 2 "vms-old.csv:2: RAM \(GB\) '48' and vms.csv:2: RAM \(GB\) '72' disagree about SQL01" vms-old.csv vms.csv hosts.csv
