@@ -5,7 +5,6 @@ using System.Collections.Generic;
 using System.Linq;
 using System.Management.Automation;
 using System.Text.RegularExpressions;
-using System.Text.RegularExpressions;
 using Microsoft.FailoverClusters.PowerShell;
 
 namespace Wsfcsim
