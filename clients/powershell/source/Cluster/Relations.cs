@@ -219,6 +219,7 @@ namespace Wsfcsim
                 return status;
             string reason = Regex
                 .Matches(expression, @"\[([^\]]*)\]")
+                .Cast<Match>()
                 .Select(provider => ClusterHandle.ReasonWithHint(status, provider.Groups[1].Value))
                 .FirstOrDefault(found => found != null);
             throw new ClusterCmdletException(null, status, reason);
