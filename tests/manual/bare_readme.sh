@@ -1,6 +1,7 @@
 #!/bin/sh
 # Follows the README of the last commit on a bare Debian, as a user with sudo.  PowerShell comes from a mirror on the
-# loopback, which has this computer's PowerShell packed again.  Usage: bare_readme.sh ROOT CODENAME
+# loopback, which has this computer's PowerShell packed again.  Node.js is a copy of this computer's.
+# Usage: bare_readme.sh ROOT CODENAME
 # The codename "testing" stands in for the newest Ubuntu and Fedora, so it also gets Ubuntu's coreutils in Rust.
 # Exits with 77 and the reason where no such system can be made.
 set -eu
@@ -14,9 +15,15 @@ if [ $# = 2 ]; then
   # shellcheck disable=SC2016 # a variable of PowerShell
   home=$("$pwsh" -NoProfile -NonInteractive -Command '$PSHOME')
   [ -e "$home/libcoreclr.so" ] || { echo 'this PowerShell needs .NET, which the bare system does not have'; exit 77; }
+  # shellcheck source=tools/build/prerequisites.sh
+  . "$root/tools/build/prerequisites.sh"
+  check_node || exit 77
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
   make_bare_system "$codename" "$work/system"
+  cp -L "$(command -v node)" "$work/system/usr/local/bin/"
+  cp -R "$(dirname "$(realpath "$(command -v npm)")")/.." "$work/system/usr/local/lib/npm"
+  ln -s ../lib/npm/bin/npm-cli.js "$work/system/usr/local/bin/npm"
   mkdir "$work/mirror"
   tar -C "$home" -c . | gzip -1 >"$work/mirror/powershell.tar.gz"
   git -C "$root" bundle create --quiet "$work/system/tmp/wsfcsim.bundle" HEAD
@@ -33,9 +40,9 @@ cp /etc/hosts "$system/etc/"
 # npm must trust what this computer trusts, such as a company's proxy.
 cp /etc/ssl/certs/ca-certificates.crt "$system/etc/trusted.crt"
 inside() { chroot "$system" env -i PATH=/usr/bin:/usr/sbin DEBIAN_FRONTEND=noninteractive "$@"; }
-inside sh -c 'apt-get update && apt-get install -y --no-install-recommends git sudo' >"$work/log" 2>&1 ||
+inside sh -c 'apt-get update && apt-get install -y --no-install-recommends git sudo libatomic1' >"$work/log" 2>&1 ||
   { tail "$work/log"; exit 77; }
-path=/usr/bin
+path=/usr/local/bin:/usr/bin
 if [ "$codename" = testing ]; then
   # A system from the cache may be weeks old.
   inside sh -c 'apt-get dist-upgrade -y && apt-get install -y --no-install-recommends rust-coreutils' >"$work/log" 2>&1 ||

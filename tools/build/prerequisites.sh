@@ -1,5 +1,5 @@
 # Installs what a ring needs; sourced by the launchers.
-#   need run | scripts | web | planner | site | package | test | lint | full | release | mingw | windows | instructions | peer | tasks
+#   need run | web | planner | site | package | test | lint | full | release | mingw | windows | instructions | peer | tasks
 # Debian and Ubuntu: as root, or through sudo.  macOS: with Homebrew.  Elsewhere it says what is missing.
 
 say() { printf '%s\n' "$*" >&2; }
@@ -17,9 +17,15 @@ clang_infix() {
   printf '%s' "${version:+${version%%.*}-}"
 }
 
-# The PATH of WSL may have the npm of Windows, which cannot install packages for Linux.
-has_npm() {
-  case $(command -v npm) in '' | /mnt/?/*) return 1 ;; esac
+# Fails and says why unless Node.js is new enough for clients/web/package.json.  Debian's package is too old.
+check_node() {
+  wanted=$(sed -n 's/.*"node": ">=\([0-9]*\)".*/\1/p' "$root/clients/web/package.json")
+  found=$(node --version 2>/dev/null | sed 's/^v\([0-9]*\).*/\1/')
+  # The PATH of WSL may have the npm of Windows, which cannot install packages for Linux.
+  case $(command -v npm) in '' | /mnt/?/*) found= ;; esac
+  [ "${found:-0}" -lt "$wanted" ] || return 0
+  say "the web pages need Node.js $wanted or later with npm${found:+, and this is Node.js $found}: https://nodejs.org/en/download"
+  return 1
 }
 
 has_faketime() {
@@ -80,11 +86,7 @@ missing() {
     [ -e "$(clang --target=wasm32-wasi -print-libgcc-file-name 2>/dev/null)" ] ||
       printf 'libclang-rt-%sdev-wasm32 ' "$(clang_infix)"
   fi
-  if [ "$1" = web ] || [ "$1" = planner ] || [ "$1" = scripts ]; then
-    command -v node >/dev/null 2>&1 || printf 'nodejs '
-    has_npm || printf 'npm ca-certificates '
-    return
-  fi
+  case $1 in web | planner) return ;; esac
   if [ "$1" = peer ]; then
     command -v c++ >/dev/null 2>&1 || printf 'g++ '
     [ -e /usr/include/simgrid/s4u.hpp ] || printf 'libsimgrid-dev '
@@ -117,8 +119,6 @@ missing() {
   command -v shellcheck >/dev/null 2>&1 || printf 'shellcheck '
   command -v clang >/dev/null 2>&1 || printf 'clang '
   [ "$1" = lint ] && return
-  # Without it the checks of JavaScript are skipped.
-  has_npm || ! can_install || printf 'npm '
   command -v gcc >/dev/null 2>&1 || printf 'gcc '
   command -v chromium >/dev/null 2>&1 || printf 'chromium '
   command -v ansible >/dev/null 2>&1 || printf 'ansible-core '
@@ -274,10 +274,10 @@ check_cmake() {
 # npm_install FOLDER OPTION: installs the packages of clients/web/package-lock.json into FOLDER, unless they
 # are there.  Returns 77 and says why if they cannot be installed.
 npm_install() (
+  check_node || exit 77
   lock=$root/clients/web/package-lock.json
   mkdir -p "$1" && cd "$1" && exec 9>install.lock && flock 9 || exit 1
   ! cmp -s "$lock" node_modules/installed-lock.json || exit 0
-  has_npm || { say 'npm is not installed'; exit 77; }
   say 'installing packages with npm...'
   cp "$root/clients/web/package.json" "$lock" . || exit 1
   if ! npm ci "$2" --engine-strict --ignore-scripts --no-audit --no-fund >install.log 2>&1 </dev/null; then

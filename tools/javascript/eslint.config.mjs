@@ -1,11 +1,12 @@
 // Used by tools/lint_javascript, from the project's root.
 import js from '@eslint/js';
+import { defineConfig } from 'eslint/config';
 import typescript from 'typescript-eslint';
 
 const message = 'Write text, not markup: names come from users.';
 const markup = '/^(innerHTML|outerHTML|insertAdjacentHTML|dangerouslySetInnerHTML|srcdoc)$/';
 
-export default [
+export default defineConfig(
   { ignores: ['build/'] },
   js.configs.recommended,
   {
@@ -21,7 +22,7 @@ export default [
     },
   },
   { files: ['**/*.js'], languageOptions: { sourceType: 'script' } },
-  ...typescript.config({
+  {
     files: ['clients/web/**/*.{ts,tsx}'],
     extends: [typescript.configs.strictTypeChecked],
     languageOptions: { parserOptions: { project: 'clients/web/tsconfig.json', tsconfigRootDir: process.cwd() } },
@@ -29,5 +30,5 @@ export default [
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
       '@typescript-eslint/no-confusing-void-expression': ['error', { ignoreArrowShorthand: true }],
     },
-  }),
-];
+  },
+);

@@ -219,7 +219,7 @@ export class Supervisor implements Connection {
       this.commands.set(id, { line: call.line, onOutput, resolve, reject });
       this.request(call, id).catch((error: unknown) => {
         this.commands.delete(id);
-        reject(error as Error);
+        reject(error instanceof Error ? error : new Error(String(error)));
       });
     });
   }
