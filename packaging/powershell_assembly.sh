@@ -7,7 +7,7 @@ root=$1 work=$2
 shift 2
 project=$root/clients/powershell/Wsfcsim.PowerShell.csproj
 mkdir -p "$work"
-dotnet --version >/dev/null 2>&1 || { echo 'the .NET SDK is not installed'; exit 77; }
+(cd "$root" && dotnet --version) >/dev/null 2>&1 || { echo 'the .NET SDK 11 or later is not installed'; exit 77; }
 pwsh=$(sh "$root/tools/build/pwsh" "$work") || { echo "$pwsh"; exit 77; }
 if ! dotnet build "$project" -nologo -v quiet -c Release --disable-build-servers -o "$work/out" \
   "-p:ArtifactsPath=$work" "-p:Pwsh=$pwsh" -p:RunAnalyzers=false -p:NuGetAudit=false "$@" >"$work/log" 2>&1; then

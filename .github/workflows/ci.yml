@@ -23,14 +23,17 @@ jobs:
       options: --init --privileged # they wait for orphaned processes, and make sandboxes and bare systems
     timeout-minutes: ${{ inputs.level == 'release' && 360 || 90 }}
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git libicu72
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git libatomic1 libicu72
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0 # some tests compare with released versions
       - run: git config --global --add safe.directory "$PWD" # the checkout belongs to the runner's user
       - uses: actions/setup-dotnet@v5 # for Pester and the linters of C#
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3 # for PowerShell and ruff
       - run: tools/test --${{ inputs.level || 'full' }}
         # A job that reaches its own limit is canceled, and would upload nothing.
@@ -53,7 +56,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5 # for Pester
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - uses: mamba-org/setup-micromamba@v3
       - name: The PowerShell that the tests were written with, instead of the runner's
         run: |
@@ -79,7 +82,11 @@ jobs:
       options: --init # some tests wait for the end of orphaned processes
     timeout-minutes: 45
     steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends libatomic1 # for Node.js
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: sh tests/manual/follow_readme.sh
       - run: build/powershell/archive/pwsh --version
 
@@ -96,8 +103,11 @@ jobs:
     container: debian:12 # the libraries are built from source packages, and only those of Debian 12 are tested
     timeout-minutes: 45
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git libatomic1
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: packaging/windows_package.sh
       - uses: actions/upload-artifact@v6
         with:

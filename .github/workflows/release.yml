@@ -14,11 +14,14 @@ jobs:
     container: debian:12
     timeout-minutes: 45
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl dpkg-dev file git libicu72
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl dpkg-dev file git libatomic1 libicu72
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: actions/setup-dotnet@v5 # compiles the PowerShell modules
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - name: The tag is the version
         run: tools/wsfcsim --version | grep -Fx "wsfcsim ${GITHUB_REF_NAME#v}"
       - name: Debian packages and pages
@@ -40,8 +43,11 @@ jobs:
     container: debian:12 # the libraries are built from source packages, and only those of Debian 12 are tested
     timeout-minutes: 45
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git libatomic1
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: packaging/windows_package.sh
       - uses: actions/upload-artifact@v6
         with:

@@ -19,8 +19,11 @@ jobs:
     container: debian:12
     timeout-minutes: 30
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git libatomic1
       - uses: actions/checkout@v5
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: tools/site "$GITHUB_REPOSITORY"
       - run: python3 tests/manual/site_links.py build/site
       - uses: actions/upload-pages-artifact@v5

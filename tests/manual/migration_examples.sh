@@ -35,7 +35,7 @@ c)
   check_short_forms
   ;;
 csharp)
-  dotnet --list-sdks 2>/dev/null | grep -q . || { echo 'there is no .NET SDK'; exit 77; }
+  (cd "$root" && dotnet --version) >/dev/null 2>&1 || { echo 'there is no .NET SDK 11'; exit 77; }
   expect 0 '' env DOTNET_CLI_TELEMETRY_OPTOUT=1 dotnet build MoveVm.csproj -o bin -warnaserror --disable-build-servers
   printf '#!/bin/sh\nexec dotnet "%s" "$@"\n' "$work/bin/MoveVm.dll" >move_vm
   ;;

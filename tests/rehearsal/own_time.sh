@@ -86,7 +86,7 @@ short() {
 languages() {
   compile cc -std=c11 -D_GNU_SOURCE -fsanitize=address "$here/mover.c" -o asan
   compile c++ "$here/mover.cpp" -o waits_for
-  if dotnet --list-sdks 2>/dev/null | grep -q .; then
+  if (cd "$root" && dotnet --version) >/dev/null 2>&1; then
     cp "$here/Mover.cs" . && sed s/MoveVm/Mover/ "$root/docs/examples/MoveVm.csproj" >Mover.csproj
     expect 0 '' env DOTNET_CLI_TELEMETRY_OPTOUT=1 dotnet build Mover.csproj -o bin --disable-build-servers
     for wait in sleep delay listener; do
@@ -95,7 +95,7 @@ languages() {
     done
     wait
   else
-    lacks='there is no .NET SDK'
+    lacks='there is no .NET SDK 11'
   fi
   trial 0 "$passes" cluster.scn -- python3 mover.py sleep 600 checked
   stuck 1 "$false_success" python3 mover.py sleep 120 ignored
