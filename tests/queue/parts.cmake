@@ -179,6 +179,7 @@ endforeach()
 part(package/debian full COST 200 LOCK packages NEEDS build/profiled build/planner-page
   RUN sh tests/package/debian_package.sh ${profiled} ${root})
 part(package/image release COST 120 NEEDS package/debian build/powershell RUN sh tests/package/image.sh ${profiled} ${root})
+part(powershell/from-sdk release RUN sh tests/checks/sdk_powershell.sh ${root})
 part(readme/debian-12 release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} bookworm)
 part(readme/debian-13 release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} trixie)
 part(readme/debian-testing release COST 700 NEEDS build/powershell RUN sh tests/manual/bare_readme.sh ${root} testing)
