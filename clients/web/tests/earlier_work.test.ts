@@ -24,14 +24,18 @@ function visitWith(
   const items = JSON.parse(edit(readFileSync(resolve(VECTORS, storage), 'utf8'))) as Record<string, string>;
   return visit(url, {}, async (lab) => {
     await lab.loaded();
+    // Chromium at times gives a load of a local file a separate, empty storage, so each storage is filled once.
+    // The page itself must then bring back its newer work.
     await lab.page.addInitScript((stored) => {
-      if (sessionStorage.getItem('restored') !== null) return;
-      sessionStorage.setItem('restored', 'yes');
-      history.replaceState(null, '', '#'); // 0.2.0 put no link into the address
+      if (localStorage.getItem('restored') !== null) return;
       localStorage.clear();
       for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
+      localStorage.setItem('restored', 'yes');
     }, items);
+    // 0.2.0 put no link into the address.
+    const firstLoad = await lab.page.addInitScript(() => history.replaceState(null, '', '#'));
     await lab.page.reload();
+    await firstLoad.dispose();
     await lab.loaded();
     await use(lab);
   });
