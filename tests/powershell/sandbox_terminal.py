@@ -16,6 +16,18 @@ PATIENCE_SECONDS = 120
 CURSOR_QUESTION, CURSOR_ANSWER = b"\x1b[6n", b"\x1b[1;1R"
 
 
+def describe_processes(number):
+    """Where a process and its descendants wait, because a rare hang cannot be examined afterwards."""
+    with contextlib.suppress(OSError):  # the process may have ended
+        process = Path(f"/proc/{number}")
+        threads = list(process.glob("task/*"))
+        command = (process / "cmdline").read_text().replace("\0", " ")
+        yield f"{command[:40]} ... {command[-40:]}: {[(thread / 'wchan').read_text() for thread in threads]}"
+        for thread in threads:
+            for child in (thread / "children").read_text().split():
+                yield from describe_processes(child)
+
+
 class Terminal:
     """A session whose controlling terminal is ours."""
 
@@ -46,8 +58,9 @@ class Terminal:
         return True
 
     def fail(self, what):
+        waiting = "\n".join(describe_processes(self.process))
         os.kill(self.process, signal.SIGKILL)
-        sys.exit(f"expected {what}, but got {self.seen[-600:]!r}")
+        sys.exit(f"expected {what}, but got {self.seen[-600:]!r}\n{waiting}")
 
     def expect(self, text):
         while text.encode() not in self.seen:
