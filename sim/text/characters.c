@@ -22,27 +22,47 @@ void utf8_add(struct text *out, uint32_t c) {
   text_add_n(out, bytes, utf8_put(bytes, c));
 }
 
-/* Capital letters, and the distance to their small ones. */
-static const struct {
-  uint32_t first, last, distance;
-} alphabets[] = {{'A', 'Z', 32},     {0xC0, 0xD6, 32},   {0xD8, 0xDE, 32},  {0x391, 0x3A1, 32},
-                 {0x3A3, 0x3A9, 32}, {0x400, 0x40F, 80}, {0x410, 0x42F, 32}};
+/* Small letters, and the distance to their capitals. */
+static const struct case_run {
+  uint16_t first, last, step;
+  int32_t distance;
+} case_runs[] = {
+#define UPPER(first, last, step, distance) {first, last, step, distance},
+#include "model/state/upper_case.def"
+#undef UPPER
+};
 
-enum { ALPHABETS = sizeof alphabets / sizeof alphabets[0] };
+static const struct case_run *const case_runs_end =
+    case_runs + sizeof case_runs / sizeof case_runs[0];
 
+static bool case_run_has(const struct case_run *run, uint32_t c) {
+  return c >= run->first && c <= run->last && (c - run->first) % run->step == 0;
+}
+
+/* A capital can have several small forms, as sigma has.  The usual one is in the longest run. */
 uint32_t character_lower(uint32_t c) {
-  for (size_t i = 0; i < ALPHABETS && c >= alphabets[i].first; i++)
-    if (c <= alphabets[i].last)
-      return c + alphabets[i].distance;
-  return c;
+  const struct case_run *best = NULL;
+  if (c < 0x80)
+    return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c;
+  for (const struct case_run *run = case_runs; run < case_runs_end; run++)
+    if (case_run_has(run, c - (uint32_t)run->distance) &&
+        (best == NULL || run->last - run->first >= best->last - best->first))
+      best = run;
+  return best != NULL ? c - (uint32_t)best->distance : c;
 }
 
 uint32_t character_upper(uint32_t c) {
-  for (size_t i = 0; i < ALPHABETS; i++)
-    if (c >= alphabets[i].first + alphabets[i].distance &&
-        c <= alphabets[i].last + alphabets[i].distance)
-      return c - alphabets[i].distance;
+  enum { DOTLESS_I = 0x131 }; /* .NET leaves it, because I is the capital of i */
+  if (c < 0x80 || c == DOTLESS_I)
+    return c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c;
+  for (const struct case_run *run = case_runs; run < case_runs_end && run->first <= c; run++)
+    if (case_run_has(run, c))
+      return c + (uint32_t)run->distance;
   return c;
+}
+
+uint32_t character_fold(uint32_t c) {
+  return character_lower(c < 0x80 ? c : character_upper(c));
 }
 
 bool character_is_digit(uint32_t c) {
@@ -82,7 +102,7 @@ size_t utf8_character_start(const char *text, size_t at) {
 const char *utf8_after_prefix(const char *text, const char *prefix, bool with_case) {
   while (*prefix != '\0') {
     uint32_t wanted = utf8_take(&prefix), found = utf8_take(&text);
-    if (wanted != found && (with_case || character_lower(wanted) != character_lower(found)))
+    if (wanted != found && (with_case || character_fold(wanted) != character_fold(found)))
       return NULL;
   }
   return text;
@@ -108,7 +128,7 @@ bool utf8_is_listed(const char *name, const char *list) {
 static uint32_t weight(uint32_t c) {
   static const char punctuation[] = "\t\n\r _-,;:!?.'\"()[]{}@*/\\&#%`^+<=>|~$";
   static const char plain[] = "aaaaaaaceeeeiiiidnooooo~ouuuuyzy";
-  c = character_lower(c);
+  c = character_fold(c);
   if (c >= 0xE0 && c <= 0xFF)
     c = (unsigned char)plain[c - 0xE0];
   if (c == 0)
@@ -125,8 +145,8 @@ int utf8_collate(const char *a, const char *b, bool with_case) {
       continue;
     if (weight(x) != weight(y))
       return weight(x) < weight(y) ? -1 : 1;
-    if (by_accent == 0 && character_lower(x) != character_lower(y))
-      by_accent = character_lower(x) < character_lower(y) ? -1 : 1;
+    if (by_accent == 0 && character_fold(x) != character_fold(y))
+      by_accent = character_fold(x) < character_fold(y) ? -1 : 1;
     if (by_case == 0 && with_case)
       by_case = x == character_lower(x) ? -1 : 1;
   }

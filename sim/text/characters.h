@@ -1,7 +1,7 @@
 #ifndef SIM_TEXT_CHARACTERS_H
 #define SIM_TEXT_CHARACTERS_H
-/* The characters of UTF-8 text: case, order and positions.  Case is known for the letters of
- * Latin-1 and for the basic Greek and Cyrillic alphabets. */
+/* The characters of UTF-8 text: case, order and positions.  Case is known for the same letters as
+ * in the names of a cluster. */
 #include "sim/text/text.h"
 #include <stdint.h>
 
@@ -12,6 +12,10 @@ void utf8_add(struct text *out, uint32_t c);
 
 uint32_t character_lower(uint32_t c);
 uint32_t character_upper(uint32_t c);
+
+/* One small letter for all forms of a letter, to compare without case. */
+uint32_t character_fold(uint32_t c);
+
 bool character_is_digit(uint32_t c);
 bool character_is_blank(uint32_t c); /* also line ends */
 

@@ -47,7 +47,7 @@ set(rows
   "model/control@${control}@${freestanding}"
   "model/reports@${reports}@${freestanding}"
   "model@${model}@${freestanding}"
-  "sim/text@sim/text@${libc}@uv\\.h"
+  "sim/text@${state},sim/text@${libc}@uv\\.h"
   "sim/engine@${model},sim/engine@${freestanding}@stdlib\\.h|sys/mman\\.h"
   "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|fcntl|pthread|sys/stat|unistd)\\.h"
   "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"

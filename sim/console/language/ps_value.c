@@ -86,7 +86,7 @@ size_t ps_size(struct ps_value string) {
 static uint32_t hash_name(const char *name) {
   uint32_t hash = 2166136261U;
   while (*name != '\0')
-    hash = (hash ^ character_lower(utf8_take(&name))) * 16777619U;
+    hash = (hash ^ character_fold(utf8_take(&name))) * 16777619U;
   return hash ^ hash >> 15;
 }
 

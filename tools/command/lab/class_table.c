@@ -10,7 +10,7 @@
 static uint32_t take_folded(const char **name) {
   size_t blanks = strspn(*name, " ");
   *name += blanks;
-  return blanks > 0 ? ' ' : character_lower(utf8_take(name));
+  return blanks > 0 ? ' ' : character_fold(utf8_take(name));
 }
 
 /* People do not type their name the same way twice, so case and the number of blanks do not count.
