@@ -3,6 +3,7 @@
 #include "sim/scenario/commands/lab_commands.h"
 #include "sim/scenario/language/member.h"
 #include "sim/scenario/language/words.h"
+#include "sim/text/amount_text.h"
 #include "sim/text/json_writer.h"
 #include <stdio.h>
 #include <string.h>
@@ -141,11 +142,8 @@ static void return_check(const struct lab_check *check, struct typed_answer *typ
 
 void lab_check_print(const struct lab_check *check, const char *label, struct text *output) {
   text_add(output, label);
-  unsigned long long left = seconds_left(check);
-  if (left >= 60)
-    text_format(output, " (%llu min %llu s left)", left / 60, left % 60);
-  else if (left > 0)
-    text_format(output, " (%llu s left)", left);
+  if (check->left > 0)
+    text_format(output, " (%s left)", amount_of_seconds(seconds_left(check)).text);
   else if (check->found[0] != '\0')
     text_format(output, " (%s)", check->found);
   text_add(output, "\n");
@@ -182,7 +180,7 @@ static void say_grade(struct lab_attempt *attempt, struct world_line *answer) {
 }
 
 static void say_grade_to_program(struct lab_attempt *attempt, struct world_line *answer) {
-  struct lab_grade grade = lab_attempt_grade(attempt);
+  struct lab_grade grade = lab_attempt_grade_exactly(attempt);
   for (size_t i = 0; i < grade.count; i++) {
     const struct lab_check *check = &grade.checks[i];
     return_check(check, &answer->typed);

@@ -404,10 +404,11 @@ static struct lab_score score_of(const struct lab_attempt *attempt, const struct
   return score;
 }
 
-struct lab_grade lab_attempt_grade(struct lab_attempt *attempt) {
+static struct lab_grade grade_of(struct lab_attempt *attempt, bool rounds_times) {
   struct lab_grade grade = {.checks = attempt->checks, .count = attempt->count};
   for (size_t i = 0; i < attempt->count; i++) {
     struct lab_check *check = &attempt->checks[i];
+    attempt->history->sights[i].rounds_times = rounds_times;
     const char *failure = failure_of(attempt, i);
     check->met = failure[0] == '\0';
     snprintf(check->found, sizeof check->found, "%.*s",
@@ -432,4 +433,12 @@ struct lab_grade lab_attempt_grade(struct lab_attempt *attempt) {
   grade.solved = attempt->following && !attempt->lab->is_exam && grade.met == grade.count;
   grade.score = score_of(attempt, &grade);
   return grade;
+}
+
+struct lab_grade lab_attempt_grade(struct lab_attempt *attempt) {
+  return grade_of(attempt, true);
+}
+
+struct lab_grade lab_attempt_grade_exactly(struct lab_attempt *attempt) {
+  return grade_of(attempt, false);
 }

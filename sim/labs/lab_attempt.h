@@ -96,6 +96,9 @@ struct lab_grade {
  * Another is added if a name in a check no longer means the object that it meant at the task. */
 struct lab_grade lab_attempt_grade(struct lab_attempt *attempt);
 
+/* The same for programs: times have microseconds, as in a scenario, and not "1 min 5 s". */
+struct lab_grade lab_attempt_grade_exactly(struct lab_attempt *attempt);
+
 /* The time at which the first `check for` that is counting will be met, or UINT64_MAX if none is
  * counting.  `attempt` may be NULL. */
 uint64_t lab_attempt_next_due(const struct lab_attempt *attempt);

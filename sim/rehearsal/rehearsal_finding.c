@@ -1,16 +1,11 @@
 #include "sim/rehearsal/rehearsal_finding.h"
+#include "sim/text/amount_text.h"
 #include <stdio.h>
 
 struct phrase finding_time(const struct rehearsal_judge *judge, uint64_t at) {
   struct phrase time;
-  unsigned long long seconds = (at - judge->began) / 1000000;
-  if (seconds >= 3600)
-    (void)snprintf(time.text, sizeof time.text, "+%llu h %llu min %llu s", seconds / 3600,
-                   seconds / 60 % 60, seconds % 60);
-  else if (seconds >= 60)
-    (void)snprintf(time.text, sizeof time.text, "+%llu min %llu s", seconds / 60, seconds % 60);
-  else
-    (void)snprintf(time.text, sizeof time.text, "+%llu s", seconds);
+  (void)snprintf(time.text, sizeof time.text, "+%s",
+                 amount_of_seconds((at - judge->began) / 1000000).text);
   return time;
 }
 

@@ -46,3 +46,16 @@ struct amount_text amount_of_time(uint64_t microseconds) {
       {UINT64_C(3600000000), "h"}, {60000000, "min"}, {1000000, "s"}, {1000, "ms"}, {1, "us"}};
   return microseconds == 0 ? (struct amount_text){"0 s"} : in_largest(microseconds, units);
 }
+
+struct amount_text amount_of_seconds(uint64_t seconds) {
+  struct amount_text amount;
+  unsigned long long hours = seconds / 3600;
+  unsigned minutes = (unsigned)(seconds / 60 % 60), rest = (unsigned)(seconds % 60);
+  if (hours > 0)
+    (void)snprintf(amount.text, sizeof amount.text, "%llu h %u min %u s", hours, minutes, rest);
+  else if (minutes > 0)
+    (void)snprintf(amount.text, sizeof amount.text, "%u min %u s", minutes, rest);
+  else
+    (void)snprintf(amount.text, sizeof amount.text, "%u s", rest);
+  return amount;
+}

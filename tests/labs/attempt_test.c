@@ -170,7 +170,7 @@ TestSuite(attempt, .fini = leave);
 
 /* A check that is typed replays the whole session, and so is independent of the live ones. */
 static void expect_checks_as_when_replayed(size_t turn) {
-  struct lab_grade grade = lab_attempt_grade(attempt);
+  struct lab_grade grade = lab_attempt_grade_exactly(attempt);
   for (size_t i = 0; i < grade.count; i++) {
     char expected[LAB_FOUND_SIZE + 32] = "";
     if (!grade.checks[i].met)
@@ -276,10 +276,11 @@ Test(submission, is_graded_by_the_trainers_checks) {
       {"0.000000 Suspend-ClusterNode B\n9.000000 Suspend-ClusterNode A\n9.000000 end", LAB_SOLVED,
        ""},
       {"0.000000 Suspend-ClusterNode B\n0.000000 Suspend-ClusterNode A\n3601.000000 end",
-       LAB_NOT_SOLVED, "it took 3601.000000 s"},
+       LAB_NOT_SOLVED, "it took 1 h 0 min 1 s"},
       {"0.000000 advance 2h\n0.000000 task \"Again\"\n0.000000 check nonsense\n0.000000 end",
-       LAB_NOT_SOLVED, "it took 7200.000000 s"},
-      {"0.000000 interrupt after 2h advance 3h\n0.000000 end", LAB_NOT_SOLVED, "it took 7200.0"},
+       LAB_NOT_SOLVED, "it took 2 h 0 min 0 s"},
+      {"0.000000 interrupt after 2h advance 3h\n0.000000 end", LAB_NOT_SOLVED,
+       "it took 2 h 0 min 0 s"},
       {"0.000000 Get-VM\n0.000000 include x.scn\n0.000000 end", LAB_NOT_SOLVED, "line 10: this"},
       {"0.000000 save x.scn\n0.000000 end", LAB_NOT_SOLVED, "unknown command 'save'"},
       {"0.000000 Suspend-ClusterNode B\n0.000000 Resume-ClusterNode B | nonsense\n0.000000 "

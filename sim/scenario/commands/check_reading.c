@@ -2,11 +2,18 @@
 #include "model/state/object_name.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/past_names.h"
+#include "sim/text/amount_text.h"
 #include <string.h>
 
-void check_print_time(struct text *output, uint64_t microseconds) {
-  text_format(output, "%llu.%06llu s", (unsigned long long)(microseconds / 1000000),
-              (unsigned long long)(microseconds % 1000000));
+void check_print_time(struct text *output, uint64_t microseconds, bool is_rounded) {
+  enum { SECOND = 1000000, MINUTE = 60 * SECOND };
+  if (!is_rounded)
+    text_format(output, "%llu.%06llu s", (unsigned long long)(microseconds / SECOND),
+                (unsigned long long)(microseconds % SECOND));
+  else if (microseconds < MINUTE)
+    text_add(output, amount_of_time(microseconds).text);
+  else
+    text_add(output, amount_of_seconds(microseconds / SECOND).text);
 }
 
 bool check_read_duration(struct scenario *scenario, const struct word *word, uint64_t *duration) {

@@ -12,7 +12,7 @@ struct followed_name {
   const struct cluster *present; /* see past_names.h */
 };
 
-void check_print_time(struct text *output, uint64_t microseconds);
+void check_print_time(struct text *output, uint64_t microseconds, bool is_rounded);
 bool check_read_duration(struct scenario *scenario, const struct word *word, uint64_t *duration);
 
 /* Whether the name has wildcards, and is not the name of an object. */

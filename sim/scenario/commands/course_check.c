@@ -157,7 +157,7 @@ static void end_for(const struct course_sight *sight, const struct world *world,
   } else if (now - last->since < sight->limit) {
     text_format(output, "check failed: %s of %s has been %s for ", value->reading.property,
                 shown_name(value), value->reading.value);
-    check_print_time(output, now - last->since);
+    check_print_time(output, now - last->since, sight->rounds_times);
     text_add(output, "\n");
   }
 }
@@ -324,7 +324,7 @@ static void end_never(const struct course_sight *sight, const struct world *worl
   } else if (value->taken > 0) {
     text_format(output, "check failed: %s of %s became %s at ", value->reading.property,
                 shown_name(value), value->reading.value);
-    check_print_time(output, value->at);
+    check_print_time(output, value->at, sight->rounds_times);
     text_add(output, "\n");
   }
 }
@@ -407,7 +407,7 @@ static void end_within(const struct course_sight *sight, const struct world *wor
   (void)world;
   if (lasted > sight->limit) {
     text_add(output, "check failed: it took ");
-    check_print_time(output, lasted);
+    check_print_time(output, lasted, sight->rounds_times);
     text_add(output, "\n");
   }
 }

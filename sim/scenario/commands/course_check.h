@@ -65,6 +65,7 @@ enum conditions_state { CONDITIONS_NEVER_MET, CONDITIONS_MET_EARLIER, CONDITIONS
 struct course_sight {
   size_t kind;
   const char *sentence;     /* the author's, or NULL */
+  bool rounds_times;        /* for a trainee; a scenario expects exact ones */
   uint64_t limit;           /* for, held, downtime and within: a duration */
   struct event_sight event; /* ever, never, for and held */
   enum check_order order;   /* ever, never and held: `after` or `before`, and its event */

@@ -98,7 +98,7 @@ void downtime_check_end(const struct course_sight *sight, const struct world *wo
   } else if (longest >= sight->limit || foreseen) {
     text_format(output, "check failed: %s %s ", name,
                 foreseen ? "will be down for at least" : "did not run for");
-    check_print_time(output, longest);
+    check_print_time(output, longest, sight->rounds_times);
     text_add(output, longest < sight->limit ? "; the check looks 30 days ahead\n" : "\n");
   }
 }
