@@ -67,6 +67,10 @@ static bool has_room(void *context) {
   return browser->transcript.count - browser->setup_count + 2 < SUBMISSION_COMMANDS_MAX;
 }
 
+static bool is_in_lab(void *context) {
+  return ((const struct browser *)context)->attempt != NULL;
+}
+
 bool browser_open_console(struct browser *browser) {
   browser->console = console_open(&(struct console_host){.context = browser,
                                                          .write = write_output,
@@ -74,6 +78,7 @@ bool browser_open_console(struct browser *browser) {
                                                          .read = read_cluster,
                                                          .note_gap = note_gap,
                                                          .has_room = has_room,
+                                                         .is_in_lab = is_in_lab,
                                                          .own_words = browser_own_words() + 1});
   return browser->console != NULL;
 }

@@ -5,10 +5,12 @@
 #include "sim/console/console_state.h"
 #include "sim/console/module_steps.h"
 #include "sim/console/object_members.h"
+#include "sim/console/remote_block.h"
 #include "sim/console/typed_line.h"
 #include "sim/console/typed_values.h"
 #include "sim/scenario/cmdlets/parameter_lookup.h"
 #include "sim/scenario/language/quoting.h"
+#include "sim/text/characters.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -196,6 +198,12 @@ void cmdlet_call_begin(struct console *console, const struct ps_request *request
   }
   begin_variable(console, binding->out_variable, request->is_continued);
   begin_variable(console, binding->error_variable, request->is_continued);
+  for (size_t i = 0; i < binding->count; i++) {
+    const struct bound_argument *argument = &binding->arguments[i];
+    if (argument->name != NULL && utf8_is_listed(argument->name, "ComputerName CimSession") &&
+        strcmp(call->name, "Test-NetConnection") != 0)
+      remote_block_note_cut_links(console, argument->value, request->place);
+  }
   module_steps_prepare(console, call);
   if (binding->targets.type != PS_NULL)
     call->turns = ps_count(binding->targets);

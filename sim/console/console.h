@@ -42,6 +42,9 @@ struct console_host {
   /* Optional.  False if a submission of the running lab could not hold another line. */
   bool (*has_room)(void *context);
 
+  /* Optional.  Whether a lab is running. */
+  bool (*is_in_lab)(void *context);
+
   /* Optional.  Clears the screen. */
   void (*clear)(void *context);
 

@@ -4,6 +4,7 @@
 #include "sim/console/object_members.h"
 #include "sim/console/result_objects.h"
 #include "sim/console/typed_values.h"
+#include "sim/requests/world_differences.h"
 #include "sim/scenario/language/quoting.h"
 #include <stdio.h>
 #include <string.h>
@@ -48,6 +49,37 @@ static const char *host_called(struct console *console, const char *name, const 
   (void)snprintf(line, sizeof line, "Get-ClusterGroup -Cluster %s", AS_NAME(name));
   struct ps_value group = core_group_of(console, result_objects_read(console, line));
   return typed_text(typed_value(group, "OwnerNode"), "Name");
+}
+
+static struct ps_value name_of(struct console *console, struct ps_value computer) {
+  struct text name = {0};
+  argument_print(computer, &name);
+  struct ps_value value = ps_string(console->heap, text_get(&name));
+  text_free(&name);
+  return value;
+}
+
+static bool is_cut_off_from(struct console *console, const char *name, const char *place) {
+  char line[QUOTED_SIZE + 64];
+  (void)snprintf(line, sizeof line, "show host %s", AS_NAME(name));
+  struct ps_value others =
+      typed_value(ps_item(result_objects_read(console, line), 0), "CutOffFrom");
+  for (size_t i = 0; i < ps_count(others); i++)
+    if (object_name_is(ps_chars(ps_item(others, i)),
+                       place != NULL ? place : remote_block_this_computer(console)))
+      return true;
+  return false;
+}
+
+/* A trainee's own commands come from a management computer, which reaches every host. */
+void remote_block_note_cut_links(struct console *console, struct ps_value computers,
+                                 const char *place) {
+  const struct console_host *host = &console->host;
+  char name[DIFFERENCE_NAME_SIZE];
+  for (size_t i = 0; i < ps_count(computers); i++)
+    if (is_cut_off_from(console, ps_chars(name_of(console, ps_item(computers, i))), place) &&
+        (host->is_in_lab == NULL || !host->is_in_lab(host->context)))
+      host->note_gap(host->context, "behaviour", difference_name(DIFFERENCE_CUT_LINK, name));
 }
 
 /* --- arguments --- */
@@ -153,14 +185,6 @@ static struct ps_value received(struct console *console, struct ps_value object,
   return copy;
 }
 
-static struct ps_value name_of(struct console *console, struct ps_value computer) {
-  struct text name = {0};
-  argument_print(computer, &name);
-  struct ps_value value = ps_string(console->heap, text_get(&name));
-  text_free(&name);
-  return value;
-}
-
 /* A turn is the number of computers that have been tried. */
 static void run_on_next(struct console *console, const struct ps_request *request,
                         const struct invocation *invocation) {
@@ -169,6 +193,7 @@ static void run_on_next(struct console *console, const struct ps_request *reques
     const char *host = host_called(console, name, request->place);
     char message[PS_MESSAGE_SIZE];
     if (host[0] != '\0') {
+      remote_block_note_cut_links(console, ps_item(invocation->computers, turn), request->place);
       ps_run_block(console->language, invocation->block, invocation->arguments, host, turn + 1);
       return;
     }

@@ -346,3 +346,27 @@ Test(console_cluster, only_an_empty_text_clears_the_owners) {
   (void)type("Set-ClusterOwnerNode -Group WEB -Owners ''");
   cr_assert_str_eq(type(count), "0\n");
 }
+
+Test(console_cluster, a_remote_command_across_a_cut_link_is_a_gap) {
+  static const char *const rows[][3] = {
+      /* text, output, gap */
+      {"fault link N1 N2 on LM\nInvoke-Command N2 { 1 }", "1\n", "No gaps"},
+      {"fault link N1 N2\n(Test-NetConnection -ComputerName N2).PingSucceeded", "False\n",
+       "No gaps"},
+      {"Invoke-Command N3 { Invoke-Command N2 { 2 } }", "2\n", "No gaps"},
+      {"Invoke-Command N2 { 3 }", "3\n", "across a cut link"},
+      {"(Get-VM -ComputerName N3, N2).Name", "LOCAL\n", "across a cut link"},
+      {"(Get-Disk -CimSession N2).Count -gt 0", "True\n", "across a cut link"}};
+  for (size_t i = 0; i < COUNT(rows); i++) {
+    type("clear gaps");
+    cr_expect(strstr(type(rows[i][0]), rows[i][1]) != NULL, "%s", text_get(&console.output));
+    cr_expect(strstr(type("show gaps"), rows[i][2]) != NULL, "%s", rows[i][0]);
+  }
+}
+
+Test(console_hosts, case_is_ignored_as_in_the_names_of_the_cluster) {
+  type("vm Łódź on N3 memory=1GiB");
+  cr_expect_str_eq(type("(Get-VM łódź -ComputerName N3).Name\n"
+                        "(Get-VM -ComputerName N3 | Where-Object Name -eq 'łódź').Name"),
+                   "Łódź\nŁódź\n");
+}

@@ -138,6 +138,7 @@ Test(page, every_recorded_request_has_a_test) {
   append_file(&tests, WSFCSIM_SOURCE "/tests/differences/calls_program.c");
   append_file(&tests, WSFCSIM_SOURCE "/tests/differences/commands.sh");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/differences.Tests.ps1");
+  append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/cut_links.Tests.ps1");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/default_folder.Tests.ps1");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/jobs.Tests.ps1");
   append_file(&tests, WSFCSIM_SOURCE "/tests/powershell/hosts_and_volumes.Tests.ps1");

@@ -39,8 +39,6 @@ Describe 'The solution in PowerShell' {
         $errors | Should -HaveCount $refusals
         $errors -match 'Win32 error \d' | Should -BeNullOrEmpty
         (Test-SimulatedLab | Where-Object Met -EQ $false).Check | Should -BeNullOrEmpty
-        # The console is on no host, but this session is on the first node.
-        $waitsForItself = $solution -match "^Restart-Computer $env:COMPUTERNAME .*-Wait"
-        "$((Get-SimulatedGap).Name)" | Should -Be ($waitsForItself ? 'waiting for the restart of the own computer' : '')
+        Get-SimulatedGap | Should -BeNullOrEmpty
     }
 }

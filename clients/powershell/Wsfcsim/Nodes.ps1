@@ -18,7 +18,7 @@ function Restart-Computer {
         if ($For) { $line += " -For $For" }
         if ($Delay) { $line += " -Delay $Delay" }
         $hosts = [Wsfcsim.HostCommands]::Targets($PSCmdlet, $ComputerName) | Where-Object { $PSCmdlet.ShouldProcess($_) }
-        if ($Wait -and [Wsfcsim.Library]::Computer -in $hosts) {
+        if ($Wait -and [Wsfcsim.Library]::Computer -in $hosts -and -not [Wsfcsim.Library]::IsInLab) {
             [Wsfcsim.Gaps]::Record('Behaviour', 'waiting for the restart of the own computer')
         }
         if ($hosts) { [Wsfcsim.HostCommands]::Send($PSCmdlet, $line, [string[]]$hosts) }

@@ -1,5 +1,6 @@
 /* Test-Connection and Test-NetConnection: reach a simulated host or guest.  They never use the real
  * network. */
+#include "model/hardware/network_adapter.h"
 #include "model/hardware/network_address.h"
 #include "model/machines/compatibility.h"
 #include "model/nodes/host_service.h"
@@ -29,6 +30,13 @@ struct probe {
   bool pings, succeeds;
 };
 
+/* The way to a guest leads through its host, on the VM's network if the scenario names one. */
+static bool guest_is_reached(const struct cluster *cluster, uint32_t from, uint32_t vm) {
+  const struct named_host host = {.node = cluster_vm(cluster, vm)->host,
+                                  .network = network_adapter_network(cluster, vm, CLUSTER_NONE)};
+  return host_is_reached(cluster, from, host);
+}
+
 static void ping(const struct world *world, const char *name, struct probe *probe) {
   const struct cluster *cluster = world_cluster(world);
   struct named_host host = server_names_find_host(cluster, name);
@@ -43,10 +51,11 @@ static void ping(const struct world *world, const char *name, struct probe *prob
       (void)ipv4_format(host_address(cluster, host.node, 0), probe->address);
   } else {
     struct string_list addresses = {0};
-    guest_report_addresses_of(world, name, &addresses);
+    uint32_t vm = guest_report_addresses_of(world, name, &addresses);
     const char *first = string_list_next(&addresses, NULL);
-    probe->pings = first != NULL;
-    (void)snprintf(probe->address, IPV4_TEXT_SIZE, "%s", probe->pings ? first : "");
+    probe->pings =
+        first != NULL && guest_is_reached(world_view_of_machine(world, vm), probe->from, vm);
+    (void)snprintf(probe->address, IPV4_TEXT_SIZE, "%s", first != NULL ? first : "");
     string_list_free(&addresses);
   }
   if (ipv4_parse(name, &given))

@@ -2,20 +2,31 @@
 #include "model/hardware/file_volume.h"
 #include "model/hardware/network_address.h"
 #include "model/hardware/vm_version.h"
+#include "model/nodes/link.h"
 #include "model/nodes/network.h"
 #include "sim/requests/world_differences.h"
 #include "sim/requests/world_hardware.h"
 #include "sim/scenario/cmdlets/hyperv/hardware_cmdlet.h"
 #include <stdio.h>
 
-bool host_is_reached(const struct cluster *cluster, uint32_t from, struct named_host target) {
-  if (target.offline || !cluster_host(cluster, target.node)->powered)
-    return false;
+/* Hosts without modelled networks have one, whose links can be cut too. */
+static bool has_route(const struct cluster *cluster, uint32_t from, struct named_host target) {
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++)
     if ((target.network == CLUSTER_NONE || target.network == i) &&
         network_connects(cluster, i, from, target.node))
       return true;
-  return from == target.node || cluster->count[OBJECT_NETWORK] == 0;
+  return from == target.node ||
+         (cluster->count[OBJECT_NETWORK] == 0 && link_hears(cluster, from, target.node));
+}
+
+bool host_is_reached(const struct cluster *cluster, uint32_t from, struct named_host target) {
+  return !target.offline && cluster_host(cluster, target.node)->powered &&
+         has_route(cluster, from, target);
+}
+
+static bool is_cut_off(const struct cluster *cluster, uint32_t from, struct named_host target) {
+  return cluster_host(cluster, from)->powered && cluster_host(cluster, target.node)->powered &&
+         !has_route(cluster, from, target);
 }
 
 static void add_system(struct hardware_object *object, const struct world *world, uint32_t node) {
@@ -68,7 +79,7 @@ bool show_host(struct scenario *scenario, const struct word *name) {
                         "'%s': expected the name or address of a host or of the cluster",
                         name->text);
   struct hardware_object object = {0};
-  struct string_list networks = {0}, addresses = {0}, peers = {0};
+  struct string_list networks = {0}, addresses = {0}, peers = {0}, cut_off = {0};
   for (uint32_t i = 0; i < cluster->count[OBJECT_NETWORK]; i++) {
     char address[IPV4_TEXT_SIZE], with_length[2 * IPV4_TEXT_SIZE];
     snprintf(with_length, sizeof with_length, "%s/%u",
@@ -80,6 +91,8 @@ bool show_host(struct scenario *scenario, const struct word *name) {
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++)
     if (host_is_reached(cluster, i, target))
       string_list_add(&peers, cluster_name(cluster, OBJECT_NODE, i));
+    else if (is_cut_off(cluster, i, target))
+      string_list_add(&cut_off, cluster_name(cluster, OBJECT_NODE, i));
   add_system(&object, scenario->world, target.node);
   hardware_object_add(&object, MEMBERS(member_list("Networks", &networks),
                                        member_list("Addresses", &addresses),
@@ -87,11 +100,12 @@ bool show_host(struct scenario *scenario, const struct word *name) {
   members_print(object.members, &scenario->output);
   add_state(&object, cluster, target.node);
   hardware_object_add(
-      &object,
-      MEMBERS(member_bool("IsOfflineName", world_name_is_offline(scenario->world, target))));
+      &object, MEMBERS(member_bool("IsOfflineName", world_name_is_offline(scenario->world, target)),
+                       member_list("CutOffFrom", &cut_off)));
   scenario_return(scenario, object.members);
   string_list_free(&networks);
   string_list_free(&addresses);
   string_list_free(&peers);
+  string_list_free(&cut_off);
   return true;
 }

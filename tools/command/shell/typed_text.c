@@ -92,6 +92,12 @@ static bool has_room(void *context) {
                                    SUBMISSION_COMMANDS_MAX;
 }
 
+static bool is_in_lab(void *context) {
+  const struct shell *shell = ((struct typed_text *)context)->shell;
+  struct remote_standing standing;
+  return shell->session != NULL ? shell->lab != NULL : remote_lab_standing(&standing);
+}
+
 /* --- opening --- */
 
 struct typed_text *typed_text_open(struct shell *shell) {
@@ -113,6 +119,7 @@ struct typed_text *typed_text_open(struct shell *shell) {
                                                        .read = read_cluster,
                                                        .note_gap = note_gap,
                                                        .has_room = has_room,
+                                                       .is_in_lab = is_in_lab,
                                                        .clear = clear_screen,
                                                        .own_words = typed->own_words});
   if (typed->console != NULL)

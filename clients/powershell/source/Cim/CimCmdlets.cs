@@ -31,7 +31,7 @@ namespace Wsfcsim
 
         public void Dispose() => Close(this);
 
-        public bool TestConnection() => HostFacts.Find(ComputerName)?.Powered == true;
+        public bool TestConnection() => HostFacts.Connect(ComputerName)?.Powered == true;
 
         /// <summary>A parameter of type CimSession also takes the name of a computer.</summary>
         public static implicit operator CimSession(string computer) => Create(computer);

@@ -25,7 +25,7 @@ namespace Wsfcsim
         {
             if (string.IsNullOrEmpty(name) || name == "." || CimSchema.Same(name, "localhost"))
                 return Here;
-            HostFacts host = HostFacts.Find(name) ?? throw CimError.Unknown(name);
+            HostFacts host = HostFacts.Connect(name) ?? throw CimError.Unknown(name);
             return host.Powered ? new CimPlace { Name = name, Host = host.Name } : throw CimError.Silent(name);
         }
     }

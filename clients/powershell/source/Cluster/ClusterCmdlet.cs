@@ -107,6 +107,7 @@ namespace Wsfcsim
                 if (Value<object>("Cluster") is string { Length: > 0 } cluster)
                     ClusterHandle.TryConnect(cluster);
                 HostNames.Shorten(this);
+                HostNames.NoteCutLinks(this);
                 IgnoredInput.Record(this);
                 Run();
             });

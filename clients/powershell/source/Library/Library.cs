@@ -219,11 +219,13 @@ namespace Wsfcsim
         public static void BeOn(string node) => HostVariables.Set("ComputerName", node);
 
         /// <summary>Whether a simulated host has this name, in the cluster or not.</summary>
-        public static bool IsHost(string name)
+        public static bool IsHost(string name) => IsValid("show node " + Lines.Quote(name));
+
+        private static bool IsValid(string line)
         {
             try
             {
-                Run("show node " + Lines.Quote(name));
+                Run(line);
                 return true;
             }
             catch (ClusterCmdletException)
@@ -390,6 +392,9 @@ namespace Wsfcsim
                 return read;
             }
         }
+
+        /// <summary>Whether a lab is running. On a server, any client may have started it.</summary>
+        public static bool IsInLab => ClusApi.WsfcsimIsAttached() ? IsValid("task") : _inLab;
 
         /// <summary>Runs a lab command, such as hint or grade. Throws if no lab is running.</summary>
         internal static Answer RunOfLab(string line) =>

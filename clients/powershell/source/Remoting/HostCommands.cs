@@ -95,24 +95,27 @@ namespace Wsfcsim
             var hosts = new List<string>();
             foreach (string name in (names?.Length > 0 ? names : new[] { "." }).Select(Resolve))
             {
-                HostFacts? host = HostFacts.Find(name);
+                HostFacts? host = HostFacts.Connect(name);
                 if (host == null)
                     WriteMissing(caller, $"There is no simulated host '{name}'.", "NoSimulatedHost", name);
                 else if (host.Powered)
                     hosts.Add(host.Name);
                 else
-                    CommandJob.WriteError(
-                        caller,
-                        new ErrorRecord(
-                            new TimeoutException($"The host '{name}' does not answer."),
-                            "HostIsOff",
-                            ErrorCategory.ConnectionError,
-                            name
-                        )
-                    );
+                    WriteSilent(caller, name);
             }
             return hosts;
         }
+
+        internal static void WriteSilent(Cmdlet caller, string name) =>
+            CommandJob.WriteError(
+                caller,
+                new ErrorRecord(
+                    new TimeoutException($"The host '{name}' does not answer."),
+                    "HostIsOff",
+                    ErrorCategory.ConnectionError,
+                    name
+                )
+            );
 
         internal static void WriteMissing(Cmdlet caller, string message, string id, string? name) =>
             CommandJob.WriteError(

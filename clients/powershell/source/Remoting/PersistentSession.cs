@@ -141,6 +141,7 @@ namespace Wsfcsim
         public void Invoke(PSCmdlet caller, ScriptBlock block, object?[]? arguments, object?[] input, bool hide)
         {
             CommandJob.BeginChild(caller, _computer);
+            HostFacts.Resolve(_host.Name)?.NoteCutLink();
             if (CurrentState == RunspaceState.Opened)
                 _session!.Invoke(
                     caller,

@@ -23,8 +23,13 @@ namespace Wsfcsim
             || GuestFacts.Find(name) != null
             || name.TrimEnd('.').EndsWith("." + HostFacts.Here.Domain, StringComparison.OrdinalIgnoreCase);
 
-        /// <summary>Runs a cmdlet of the scenario language on the session's host.</summary>
-        internal static Answer Send(string line) => Library.Run($"{line} -From {Lines.Quote(HostFacts.Here.Name)}");
+        /// <summary>Runs a cmdlet of the scenario language on the host `source`, or on the session's.</summary>
+        internal static Answer Send(string line, string? source = null) =>
+            Library.Run(
+                source == null
+                    ? $"{line} -From {Lines.Quote(HostFacts.Here.Name)}"
+                    : $"{line} -Source {Lines.Quote(HostFacts.Connect(source)?.Name ?? source)}"
+            );
 
         /// <summary>Test-Connection for one target, with the caller's parameters.</summary>
         public static void Test(PSCmdlet caller, string name)
@@ -37,11 +42,13 @@ namespace Wsfcsim
                 HostCommands.RefuseParameter(caller, parameter);
                 return;
             }
+            string? source = given.TryGetValue("Source", out object? named) ? $"{named}" : null;
             Answer answer = Send(
                 $"Test-Connection -TargetName {Lines.Quote(name)} -Count 1"
                     + $" -TimeoutSeconds {Math.Min(Number("TimeoutSeconds", DefaultTimeoutSeconds), LongestTimeout)}"
                     + (given.ContainsKey("TcpPort") ? $" -TcpPort {Number("TcpPort", 0)}" : "")
-                    + (IsOn("Quiet") ? " -Quiet" : "")
+                    + (IsOn("Quiet") ? " -Quiet" : ""),
+                source
             );
             foreach (ClusterCmdletException error in answer.Errors)
                 caller.WriteError(new ErrorRecord(new PingException(error.Message), error.Id, error.Category, name));
@@ -50,7 +57,7 @@ namespace Wsfcsim
                     row["Value"]
                         ?? Enumerable
                             .Range(1, Number("Count", 4))
-                            .Select(ping => Reply(ping, name, AddressIn(row, "Address"))),
+                            .Select(ping => Reply(ping, source ?? Library.Computer, name, AddressIn(row, "Address"))),
                     true
                 );
         }
@@ -59,13 +66,13 @@ namespace Wsfcsim
             IPAddress.TryParse(row.Text(member), out IPAddress? address) ? address : null;
 
         // The last three properties are those of Windows PowerShell.
-        private static PSObject Reply(int ping, string name, IPAddress? address) =>
+        private static PSObject Reply(int ping, string source, string name, IPAddress? address) =>
             CustomObject.From(
                 "Wsfcsim.PingStatus",
                 new
                 {
                     Ping = ping,
-                    Source = Library.Computer,
+                    Source = source,
                     Destination = name,
                     Address = address,
                     Latency = 0L,
@@ -93,15 +100,19 @@ namespace Wsfcsim
 
         protected override void ProcessRecord()
         {
-            if (HostCommands.Targets(this, new[] { ComputerName }).Count > 0)
+            if (HostFacts.Resolve(ComputerName) is { IsCutOff: true })
+                HostCommands.WriteSilent(this, ComputerName);
+            else if (HostCommands.Targets(this, new[] { ComputerName }).Count > 0)
+            {
                 WriteObject(
                     CustomObject.From(
                         "Wsfcsim.IdentifyResponse",
                         new { ProductVendor = "Microsoft Corporation", ProductVersion = "OS: 0.0.0 SP: 0.0 Stack: 3.0" }
                     )
                 );
-            else
-                Library.Run($"advance {Connections.DefaultTimeoutSeconds}s");
+                return;
+            }
+            Library.Run($"advance {Connections.DefaultTimeoutSeconds}s");
         }
     }
 

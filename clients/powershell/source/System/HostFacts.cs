@@ -25,6 +25,21 @@ namespace Wsfcsim
             return host;
         }
 
+        /// <summary>Like Find, for a caller that sends a command to the host.</summary>
+        internal static HostFacts? Connect(string? name)
+        {
+            HostFacts? host = Find(name);
+            host?.NoteCutLink();
+            return host;
+        }
+
+        /// <summary>A trainee's commands count as those of a management computer, which reaches every host.</summary>
+        internal void NoteCutLink()
+        {
+            if (IsCutOff && !Library.IsInLab)
+                Gaps.Record(GapKind.Behaviour, "a remote command across a cut link");
+        }
+
         /// <summary>Like Find, for a caller that does not connect to the host.</summary>
         internal static HostFacts? Resolve(string? name)
         {
@@ -82,5 +97,9 @@ namespace Wsfcsim
 
         /// <summary>Whether the session's host reaches the name or address that was asked for.</summary>
         internal bool Answers => _record.Get<string[]>("ReachedFrom").Contains(Here.Name);
+
+        /// <summary>Whether this host and the session's have power, but no network connects them.</summary>
+        internal bool IsCutOff =>
+            _record.Get<string[]>("CutOffFrom").Contains(Library.Computer, StringComparer.OrdinalIgnoreCase);
     }
 }

@@ -13,6 +13,12 @@ namespace Wsfcsim
             Shorten(cmdlet, "NodeOrder");
         }
 
+        internal static void NoteCutLinks(ClusterCmdlet cmdlet)
+        {
+            foreach (string name in cmdlet.Texts("ComputerName") ?? SessionsAttribute.Computers(cmdlet) ?? [])
+                HostFacts.Resolve(name)?.NoteCutLink();
+        }
+
         private static void Shorten(ClusterCmdlet cmdlet, string parameter)
         {
             if (cmdlet.Texts(parameter) is not { } given || !given.Any(name => name.Contains('.')))

@@ -141,7 +141,7 @@ namespace Wsfcsim
 
         private static HostProgram Shutdown(string computer, string action, uint seconds)
         {
-            if (HostFacts.Find(computer) is not { Powered: true } host)
+            if (HostFacts.Connect(computer) is not { Powered: true } host)
                 return new HostProgram(PathNotFound, $"{computer}: The network path was not found.({PathNotFound})");
             if (host.Shutdown is not ("None" or "Scheduled"))
                 return new HostProgram(InProgress, $"A system shutdown is in progress.({InProgress})");

@@ -139,11 +139,12 @@ static uint32_t find_guest(const struct world *world, const char *name) {
   return found;
 }
 
-void guest_report_addresses_of(const struct world *world, const char *name,
-                               struct string_list *addresses) {
+uint32_t guest_report_addresses_of(const struct world *world, const char *name,
+                                   struct string_list *addresses) {
   uint32_t vm = find_guest(world, name);
   if (vm != CLUSTER_NONE)
     add_all_addresses(world_view_of_machine(world, vm), vm, addresses);
+  return vm;
 }
 
 /* --- the operating system --- */

@@ -10,9 +10,9 @@
 void guest_report_addresses(const struct cluster *cluster, uint32_t vm, uint32_t adapter,
                             struct string_list *addresses);
 
-/* Adds all addresses of the guest with this name or address, if there is one. */
-void guest_report_addresses_of(const struct world *world, const char *name,
-                               struct string_list *addresses);
+/* Adds all addresses of the guest with this name or address.  Returns its VM, or CLUSTER_NONE. */
+uint32_t guest_report_addresses_of(const struct world *world, const char *name,
+                                   struct string_list *addresses);
 
 /* A load of the guest: HW_VM_LOAD, HW_VM_IOPS or HW_VM_LATENCY.  It is 0 unless the VM runs.
  * Returns false, and 0, if the VM runs and nobody has set it. */

@@ -209,7 +209,7 @@ static void await_guest(struct cmdlet *cmdlet, uint32_t vm) {
   struct string_list addresses = {0};
   if (!wait_at_most(cmdlet, seconds, guest_is_heard, &vm))
     return;
-  guest_report_addresses_of(cmdlet->scenario->world, given_name(cmdlet), &addresses);
+  (void)guest_report_addresses_of(cmdlet->scenario->world, given_name(cmdlet), &addresses);
   if (!guest_is_heard(cmdlet->scenario->world, &vm))
     cmdlet_error_as(cmdlet, "OperationTimeout", "OperationTimeout",
                     "The guest of '%s' sent no heartbeat within %u seconds.", given_name(cmdlet),
