@@ -37,17 +37,12 @@ static const char *give_file(void *context, const char *path, const struct text 
   return NULL;
 }
 
-static void on_record(void *context, const struct record *record) {
-  (void)record;
-  lab_attempt_observe(context);
-}
-
 static void on_world(void *context, struct world *world) {
   struct browser *browser = context;
   dashboard_watch(browser->dashboard, world);
+  const struct world_watcher watcher = lab_attempt_watcher(browser->attempt);
   if (browser->attempt != NULL)
-    world_watch(world,
-                &(struct world_watcher){.context = browser->attempt, .on_record = on_record});
+    world_watch(world, &watcher);
 }
 
 /* --- opening --- */

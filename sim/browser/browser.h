@@ -40,6 +40,10 @@ bool browser_is_incomplete(const struct browser *browser, const char *source);
 /* Starts a line of the scenario language.  Its Answer has the member "ticket", and comes now or
  * after later ticks. */
 void browser_run(struct browser *browser, uint32_t ticket, const char *line);
+
+/* The same for a further command of a dialog.  One undo takes them all back. */
+void browser_run_next(struct browser *browser, uint32_t ticket, const char *line);
+
 void browser_interrupt(struct browser *browser);
 void browser_skip_wait(struct browser *browser);
 
@@ -69,8 +73,9 @@ void browser_step(struct browser *browser);
 
 /* --- what the trainee takes away --- */
 
-/* These append the result, or return false and append a sentence.  A command that waits is written
- * as if it were interrupted now, and goes on waiting. */
+/* These append the result, or return false and append a sentence.  A command that waits goes on
+ * waiting.  A scenario has it as if it were interrupted now.  In a submission it runs to its end,
+ * and the cluster settles, unless the lab is solved already. */
 bool browser_scenario(struct browser *browser, struct text *text);
 bool browser_submission(struct browser *browser, const char *trainee, struct text *text);
 
@@ -79,6 +84,13 @@ bool browser_submission(struct browser *browser, const char *trainee, struct tex
 bool browser_submission_of(struct browser *browser, const char *work, bool solved,
                            const char *trainee, struct text *text);
 
+/* The same for work in a lab or a version that the page does not have. */
+bool browser_submission_without_lab(const char *lab, const char *work, bool solved,
+                                    const char *trainee, struct text *text);
+
 void browser_work(struct browser *browser, struct text *text);
+
+/* Counts the help in an earlier attempt at the open lab.  Damaged work has none. */
+void browser_count_earlier_help(struct browser *browser, const char *work, bool solved);
 
 #endif

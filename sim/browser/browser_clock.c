@@ -1,42 +1,15 @@
 /* When simulated time passes in the page. */
-#include "model/storage/pool_repair.h"
-#include "model/updating/updating_run.h"
 #include "sim/browser/browser_state.h"
+#include "sim/labs/lab_settling.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/language/scenario_gaps.h"
 
 #define SECOND UINT64_C(1000000)
-#define MINUTE (60 * SECOND)
-
-/* A quiet cluster has settled unless it will react this soon.  That includes the default end of an
- * isolation (four minutes), but not a quarantine or the hourly retry of a failed resource. */
-#define SOON (5 * MINUTE)
-
-/* Some clusters never settle: faults recur, or a resource fails after each restart. */
-#define LONGEST_WITH_RECURRING_FAULTS (10 * MINUTE)
-#define LONGEST_QUIET                 (60 * MINUTE)
-#define LONGEST_BUSY                  (SCENARIO_WAIT_MAX_HOURS * MINUTE * 60)
 
 enum { SPEED_PERCENT_MAX = 1000000 };
 
-static bool is_quiet(const struct world *world) {
-  uint32_t busy = 0;
-  return world_is_quiet(world, &busy) && !pool_repair_is_running(world_cluster(world));
-}
-
 static bool has_settled(const struct browser *browser) {
-  const struct world *world = browser_world(browser);
-  uint64_t now = world_now(world), lasted = now - browser->changed_at;
-  uint64_t reaction = world_next_reaction(world);
-  if (lab_attempt_next_due(browser->attempt) != UINT64_MAX)
-    return false;
-  if (reaction == UINT64_MAX || lasted >= LONGEST_BUSY)
-    return true;
-  if (updating_run_active(world_cluster(world)) != CLUSTER_NONE)
-    return false;
-  if (lasted >= LONGEST_WITH_RECURRING_FAULTS && world_has_recurring_faults(world))
-    return true;
-  return (reaction > now + SOON || lasted >= LONGEST_QUIET) && is_quiet(world);
+  return lab_has_settled(browser_world(browser), browser->attempt, browser->changed_at);
 }
 
 void browser_begin_settling(struct browser *browser) {
@@ -125,5 +98,5 @@ void browser_step(struct browser *browser) {
   const struct world *world = browser_world(browser);
   uint64_t next = world_next_time(world), second = world_now(world) + SECOND;
   browser_set_clock(browser, BROWSER_PAUSED, browser->speed_percent);
-  run_until(browser, next == UINT64_MAX || (second < next && !is_quiet(world)) ? second : next);
+  run_until(browser, next == UINT64_MAX || (second < next && !lab_is_quiet(world)) ? second : next);
 }

@@ -176,6 +176,7 @@ void browser_type(struct browser *browser, uint32_t ticket, const char *source) 
                                 .source = text->source,
                                 .output = text->output,
                                 .error = text->error};
+  browser->has_step = false;
   text_clear(&text->source);
   text_clear(&text->error);
   text_clear(&browser->files);

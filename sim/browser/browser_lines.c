@@ -1,10 +1,11 @@
 /* The lines that the trainee types, and their answers. */
 #include "sim/browser/browser_state.h"
 #include "sim/console/console_help.h"
+#include "sim/console/typed_line.h"
 #include "sim/labs/lab_rules.h"
+#include "sim/requests/world_deeds.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/command_help.h"
-#include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/text/json_writer.h"
 #include <stdio.h>
@@ -105,18 +106,30 @@ static void answer_console(struct browser *browser, bool ok) {
   world_line_free(&answer);
 }
 
+bool browser_line_has_changed(const struct browser *browser) {
+  return browser->line_effect == LINE_CHANGES &&
+         world_change_count(browser_world(browser)) != browser->changes_before_line;
+}
+
+/* A command that was refused, or only probes, is taken back with the one before, like a read. */
+bool browser_line_begins_step(const struct browser *browser) {
+  return !browser->has_step &&
+         (browser->line_effect == LINE_AWAITS || browser->line_effect == LINE_SLEEPS ||
+          browser_line_has_changed(browser));
+}
+
 static void end_valid_line(struct browser *browser) {
   const struct scenario *scenario = browser->scenario;
-  const char *line = text_get(&browser->line.text);
   struct browser_text *text = &browser->text;
-  enum line_effect effect = scenario_line_effect(line);
   bool took_time = world_now(browser_world(browser)) > browser->noted_at;
-  browser_note_line(browser, line, effect == LINE_READS || (text->runs && text->has_changed));
-  if (effect == LINE_CHANGES)
+  bool begins_step = browser_line_begins_step(browser);
+  browser_note_line(browser, text_get(&browser->line.text), !begins_step);
+  browser->has_step = browser->has_step || begins_step;
+  if (browser_line_has_changed(browser))
     browser_begin_settling(browser);
   if (text->runs) {
-    text->has_changed = text->has_changed || effect != LINE_READS;
-    text->instant_lines = took_time ? 0 : text->instant_lines + (effect == LINE_CHANGES);
+    text->instant_lines =
+        took_time ? 0 : text->instant_lines + (browser->line_effect == LINE_CHANGES);
     answer_console(browser, true);
     return;
   }
@@ -146,6 +159,8 @@ static enum slice_end begin_line(struct browser *browser, const char *line,
                                  const struct slice *slice) {
   if (!browser->text.runs)
     text_clear(&browser->files);
+  browser->changes_before_line = world_change_count(browser_world(browser));
+  browser->ends_at = BROWSER_END_UNKNOWN;
   browser_begin_slice(browser);
   return sliced_line_begin(&browser->line, browser->scenario, line, slice);
 }
@@ -195,7 +210,7 @@ void browser_skip_wait(struct browser *browser) {
 }
 
 void browser_run_command(struct browser *browser, const char *line) {
-  enum line_effect effect = scenario_line_effect(line);
+  enum line_effect effect = browser->line_effect = scenario_line_effect(line);
   browser_note_passed_time(browser);
   if (browser->failed)
     return;
@@ -208,6 +223,13 @@ void browser_run_command(struct browser *browser, const char *line) {
                               .clock = is_whole ? NULL : browser->wall_clock,
                               .budget = BROWSER_TICK_BUDGET};
   browser_end_slice(browser, begin_line(browser, line, &first));
+}
+
+void browser_resume_wait(struct browser *browser, const char *line, bool with_previous,
+                         uint64_t until) {
+  browser->line_effect = scenario_line_effect(line);
+  browser->has_step = with_previous;
+  browser_end_slice(browser, begin_line(browser, line, &(struct slice){.until = until}));
 }
 
 /* --- the page's own commands --- */
@@ -225,10 +247,14 @@ static void undo(struct browser *browser, uint32_t ticket) {
   size_t count = browser->setup_count;
   if (has_changes(browser)) {
     count = transcript_without_last(&browser->transcript);
-    text_format(&output, "Undone: %s\n",
-                scenario_line_command(browser->transcript.lines[count].command));
+    const char *line = scenario_line_command(browser->transcript.lines[count].command);
+    text_format(&output, "Undone: %.*s\n", (int)typed_line_shown_length(line), line);
   } else if (world_now(browser_world(browser)) > browser->setup_ended_at) {
     text_add(&output, "Undone: the time that had passed\n");
+  } else if (browser->attempt != NULL &&
+             lab_attempt_grade(browser->attempt).score.broken_limits > 0 &&
+             count < browser->transcript.count) {
+    text_add(&output, "Undone: the commands that had changed nothing\n");
   } else {
     answer_invalid(browser, ticket, "nothing to undo: this is the start", 0);
     return;
@@ -273,11 +299,12 @@ bool browser_answer_at_once(struct browser *browser, const char *line, struct wo
   return true;
 }
 
-static void run_line(struct browser *browser, uint32_t ticket, const char *line) {
+static void run_line(struct browser *browser, uint32_t ticket, const char *line, bool continues) {
   struct world_line answer;
   if (!browser_answer_at_once(browser, line, &answer)) {
     browser_interrupt(browser);
     browser->ticket = ticket;
+    browser->has_step = browser->has_step && continues;
     if (!browser->failed)
       browser_run_command(browser, line);
   } else if (answer.ok) {
@@ -311,5 +338,12 @@ void browser_run(struct browser *browser, uint32_t ticket, const char *line) {
   else if (words_begin(line, "undo", &words))
     undo(browser, ticket);
   else
-    run_line(browser, ticket, line);
+    run_line(browser, ticket, line, false);
+}
+
+void browser_run_next(struct browser *browser, uint32_t ticket, const char *line) {
+  if (strpbrk(line, "\r\n") != NULL)
+    browser_run(browser, ticket, line); /* it is refused there */
+  else
+    run_line(browser, ticket, line, true);
 }

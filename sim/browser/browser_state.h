@@ -3,6 +3,7 @@
 /* For the files of sim/browser only. */
 #include "sim/browser/browser.h"
 #include "sim/labs/lab_attempt.h"
+#include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/transcript.h"
 #include "sim/scenario/sliced_line.h"
@@ -19,7 +20,7 @@ struct browser_text {
   struct text error;          /* the last one, unless output has followed it */
   size_t column;              /* of the error: a byte of `source`, from 1; or 0 */
   size_t instant_lines;       /* changes in a row that took no time */
-  bool has_changed, has_errors;
+  bool has_errors;
   bool skips_waits; /* its commands do not follow the clock */
 };
 
@@ -45,6 +46,9 @@ struct browser {
   bool sliced;  /* `line` is executing */
   bool waits;   /* `line` has begun and not ended */
   bool hurries; /* it does not follow the clock */
+  enum line_effect line_effect;
+  uint64_t changes_before_line; /* world_change_count() */
+  bool has_step; /* an earlier line of the same text or dialog has begun a step of undo */
   uint32_t ticket;
   struct text files, answers; /* sequences of JSON objects */
   struct typed_answer typed;  /* of `line` */
@@ -57,7 +61,10 @@ struct browser {
   uint64_t owed; /* simulated microseconds that are less than a whole millisecond */
   bool settling; /* the cluster still reacts to the last changing command */
   uint64_t changed_at;
+  uint64_t ends_at; /* see browser_find_ending(); each line makes it BROWSER_END_UNKNOWN */
 };
+
+#define BROWSER_END_UNKNOWN UINT64_MAX
 
 /* --- browser_transcript.c --- */
 
@@ -96,6 +103,17 @@ bool browser_answer_at_once(struct browser *browser, const char *line, struct wo
 /* Starts a line.  No other may wait. */
 void browser_run_command(struct browser *browser, const char *line);
 
+/* Runs a line of saved work up to the time at which it was left waiting.  Its answer has no ticket.
+ */
+void browser_resume_wait(struct browser *browser, const char *line, bool with_previous,
+                         uint64_t until);
+
+/* Whether `line` has changed something so far. */
+bool browser_line_has_changed(const struct browser *browser);
+
+/* Whether undo would take back `line` without the lines before it. */
+bool browser_line_begins_step(const struct browser *browser);
+
 /* Adds a line for the time that has passed since the transcript's last line. */
 void browser_note_passed_time(struct browser *browser);
 
@@ -128,6 +146,16 @@ void browser_stop_text(struct browser *browser);
 
 /* With the mode `auto`, time passes from now on until the cluster has settled. */
 void browser_begin_settling(struct browser *browser);
+
+/* --- browser_ending.c --- */
+
+struct browser_ending {
+  uint64_t time;
+  bool finishes_line; /* the line that waits is submitted without an interruption */
+};
+
+/* It is the present in a scenario, in a solved lab, and if no change is still at work. */
+struct browser_ending browser_find_ending(struct browser *browser);
 
 /* --- browser_work.c --- */
 

@@ -21,6 +21,7 @@ static void reach(struct browser *browser, size_t count) {
     browser->failed = true;
   browser->scenario->course =
       (struct scenario_course){line_of_transcript, &browser->transcript, count, NULL};
+  browser->ends_at = BROWSER_END_UNKNOWN;
   browser->noted_at = world == NULL ? 0 : world_now(world);
   browser->noted_records = world == NULL ? 0 : world_record_count(world);
 }

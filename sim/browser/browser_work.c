@@ -5,8 +5,8 @@
 #include "sim/labs/lab_rules.h"
 #include "sim/labs/submission.h"
 #include "sim/requests/world_steps.h"
+#include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/program_version.h"
-#include <stdlib.h>
 
 /* The message names so many skipped lines.  The page keeps the old text, which has them all. */
 enum { NAMED_LINES_MAX = 10 };
@@ -21,21 +21,29 @@ static bool refuse(struct text *error, const char *sentence) {
 
 void browser_work(struct browser *browser, struct text *text) {
   struct text lines = {0}, open = {0};
-  struct lab_help help =
-      browser->attempt != NULL ? lab_attempt_help(browser->attempt) : (struct lab_help){0};
+  const struct lab_attempt *attempt = browser->attempt;
+  struct browser_ending ending = browser_find_ending(browser);
+  struct lab_help shown = attempt != NULL ? lab_attempt_shown_help(attempt) : (struct lab_help){0};
+  struct counted_help counted =
+      attempt != NULL ? lab_attempt_counted_help(attempt) : (struct counted_help){0};
   const uint64_t fields[WORK_FIELD_COUNT] = {
       [WORK_SOURCE] = browser->source_digest,
-      [WORK_HINTS] = help.hints,
-      [WORK_SOLUTION] = help.solution_shown,
-      [WORK_SETTLING] = browser->settling || (browser->waits && !browser->hurries),
+      [WORK_HINTS] = shown.hints,
+      [WORK_SOLUTION] = shown.solution_shown,
+      [WORK_SETTLING] = browser->settling || (browser->waits && browser_line_has_changed(browser)),
       [WORK_TIME] = world_now(browser_world(browser)),
-      [WORK_RECORDS] = world_record_count(browser_world(browser))};
+      [WORK_RECORDS] = world_record_count(browser_world(browser)),
+      [WORK_END] = ending.time,
+      [WORK_WAITS] = ending.finishes_line,
+      [WORK_COUNTED_HINTS] = counted.help.hints,
+      [WORK_COUNTED_SOLUTION] = counted.help.solution_shown,
+      [WORK_COUNTED_IS_FINAL] = counted.is_final};
   for (size_t i = browser->setup_count; i < browser->transcript.count; i++) {
     const struct transcript_line *line = &browser->transcript.lines[i];
     page_work_add_line(&lines,
                        (struct saved_line){line->command, line->began, line->with_previous});
   }
-  bool with_previous = !browser->waits || (browser->text.runs && browser->text.has_changed);
+  bool with_previous = !browser->waits || !browser_line_begins_step(browser);
   if (browser_open_line(browser, &open))
     page_work_add_line(&lines,
                        (struct saved_line){text_get(&open), browser->noted_at, with_previous});
@@ -45,20 +53,21 @@ void browser_work(struct browser *browser, struct text *text) {
   text_free(&open);
 }
 
-/* Also gives the attempt the help that the work states.  The caller frees `saved`. */
-static bool take_work(struct browser *browser, const char *work, struct page_work *saved,
+/* The caller frees `saved`. */
+static bool take_work(const struct browser *browser, const char *work, struct page_work *saved,
                       struct text *error) {
   const char *problem = page_work_read(work, saved);
   if (problem != NULL)
     return refuse(error, problem);
-  if (saved->fields[WORK_SOURCE] != browser->source_digest)
-    return refuse(error, "The saved work is from another version of this lab or scenario.");
-  uint64_t hints = saved->fields[WORK_HINTS];
-  if (browser->attempt != NULL)
-    lab_attempt_set_help(browser->attempt,
-                         (struct lab_help){hints < SIZE_MAX ? (size_t)hints : SIZE_MAX,
-                                           saved->fields[WORK_SOLUTION] != 0});
-  return true;
+  return saved->fields[WORK_SOURCE] == browser->source_digest ||
+         refuse(error, "The saved work is from another version of this lab or scenario.");
+}
+
+/* Under the rules of another version, the command might wait until another time. */
+static bool still_waits(const struct browser *browser, const struct page_work *saved) {
+  uint64_t time = saved->fields[WORK_TIME];
+  return saved->fields[WORK_WAITS] != 0 && page_work_is_of_this_version(saved) &&
+         time >= world_now(browser_world(browser)) && time <= WORLD_TIME_MAX;
 }
 
 /* Returns the number of lines that could not run, and names them in `message`. */
@@ -70,6 +79,11 @@ static size_t replay_lines(struct browser *browser, const struct page_work *save
     const struct saved_line *line = &saved->lines[i];
     bool is_permitted = browser->attempt == NULL ||
                         lab_permits(lab_attempt_lab(browser->attempt), line->command, error);
+    if (is_permitted && i + 1 == saved->count && still_waits(browser, saved)) {
+      browser_resume_wait(browser, scenario_line_command(line->command), line->with_previous,
+                          saved->fields[WORK_TIME]);
+      break;
+    }
     if (is_permitted && browser_play(browser, line->command, line->with_previous))
       continue;
     if (++skipped <= NAMED_LINES_MAX)
@@ -107,8 +121,24 @@ static bool repeat_work(struct browser *browser, const struct page_work *saved,
 bool browser_resume(struct browser *browser, const char *work, struct text *message) {
   struct page_work saved;
   bool ok = take_work(browser, work, &saved, message) && repeat_work(browser, &saved, message);
+  if (ok && browser->attempt != NULL) {
+    lab_attempt_show_help(browser->attempt, page_work_shown_help(&saved));
+    lab_attempt_count_earlier_help(browser->attempt, page_work_counted_help(&saved));
+  }
   page_work_free(&saved);
   return ok;
+}
+
+void browser_count_earlier_help(struct browser *browser, const char *work, bool solved) {
+  struct page_work saved;
+  struct text ignored = {0};
+  if (take_work(browser, work, &saved, &ignored) && browser->attempt != NULL) {
+    struct counted_help earlier = page_work_counted_help(&saved);
+    earlier.is_final = earlier.is_final || solved;
+    lab_attempt_count_earlier_help(browser->attempt, earlier);
+  }
+  page_work_free(&saved);
+  text_free(&ignored);
 }
 
 /* --- files for the trainee --- */
@@ -125,53 +155,32 @@ bool browser_scenario(struct browser *browser, struct text *text) {
          refuse(text, "The scenario would be larger than 16 MiB.");
 }
 
-bool browser_submission(struct browser *browser, const char *trainee, struct text *text) {
-  if (browser->attempt == NULL)
-    return refuse(text, "Only a lab can be submitted.");
-  const struct transcript *transcript = &browser->transcript;
-  struct submitted_command *commands = calloc(transcript->count + 1, sizeof *commands);
-  if (commands == NULL)
-    return refuse(text, "There is not enough memory.");
-  struct text open = {0};
-  char error[LAB_ERROR_SIZE];
-  size_t count = 0;
-  for (size_t i = browser->setup_count; i < transcript->count; i++)
-    commands[count++] = (struct submitted_command){.time = transcript->lines[i].began,
-                                                   .text = transcript->lines[i].command};
-  if (browser_open_line(browser, &open))
-    commands[count++] =
-        (struct submitted_command){.time = browser->noted_at, .text = text_get(&open)};
-  bool ok = submission_write(browser->attempt, trainee, commands, count,
-                             world_now(browser_world(browser)), text, error);
-  text->failed = text->failed || open.failed;
-  text_free(&open);
-  free(commands);
-  return ok || refuse(text, error);
+/* The browser has the state that the work leads to. */
+static bool submit_with_result(struct browser *browser, const struct page_work *saved,
+                               const char *trainee, struct text *text) {
+  char result[SUBMISSION_FIELD_SIZE];
+  const struct lab *lab = lab_attempt_lab(browser->attempt);
+  struct lab_grade grade = lab_attempt_grade(browser->attempt);
+  const struct work_heading heading = {
+      .lab = lab->name,
+      .trainee = trainee,
+      .result =
+          lab->is_exam ? NULL : submission_describe_result(grade.solved, &grade.score, result),
+      .steps = lab_attempt_steps(browser->attempt)};
+  return page_work_submit(saved, &heading, text);
 }
 
-/* In work without the times of its lines, `advance` lines let all time pass. */
-static bool submit_as_saved(struct browser *browser, const struct page_work *saved, bool solved,
-                            const char *trainee, struct text *text) {
-  char error[LAB_ERROR_SIZE];
-  struct submitted_command *commands = calloc(saved->count + 1, sizeof *commands);
-  if (commands == NULL)
-    return refuse(text, "There is not enough memory.");
-  for (size_t i = 0; i < saved->count; i++)
-    commands[i] =
-        (struct submitted_command){.time = saved->lines[i].began, .text = saved->lines[i].command};
-  uint64_t records = saved->fields[WORK_RECORDS], setup = browser->noted_records;
-  const struct submitted_work work = {.lab = lab_attempt_lab(browser->attempt),
-                                      .program = saved->version,
-                                      .result = solved ? SUBMISSION_SOLVED : NULL,
-                                      .has_format_1 = saved->format <= 2,
-                                      .help = lab_attempt_help(browser->attempt),
-                                      .commands = commands,
-                                      .count = saved->count,
-                                      .end = saved->fields[WORK_TIME],
-                                      .steps = records > setup ? records - setup : 0};
-  bool ok = submission_write_work(&work, trainee, text, error);
-  free(commands);
-  return ok || refuse(text, error);
+bool browser_submission(struct browser *browser, const char *trainee, struct text *text) {
+  struct text work = {0};
+  struct page_work saved;
+  if (browser->attempt == NULL)
+    return refuse(text, "Only a lab can be submitted.");
+  browser_work(browser, &work);
+  bool ok = take_work(browser, text_get(&work), &saved, text) &&
+            submit_with_result(browser, &saved, trainee, text);
+  page_work_free(&saved);
+  text_free(&work);
+  return ok;
 }
 
 bool browser_submission_of(struct browser *browser, const char *work, bool solved,
@@ -180,10 +189,26 @@ bool browser_submission_of(struct browser *browser, const char *work, bool solve
   if (browser->attempt == NULL)
     return refuse(text, "Only a lab can be submitted.");
   bool ok = take_work(browser, work, &saved, text);
+  uint64_t records = saved.fields[WORK_RECORDS], setup = browser->noted_records;
+  const struct work_heading heading = {.lab = lab_attempt_lab(browser->attempt)->name,
+                                       .trainee = trainee,
+                                       .result = solved ? SUBMISSION_SOLVED : NULL,
+                                       .steps = records > setup ? records - setup : 0};
   if (ok && (solved || !page_work_is_of_this_version(&saved)))
-    ok = submit_as_saved(browser, &saved, solved, trainee, text);
+    ok = page_work_submit(&saved, &heading, text);
   else if (ok)
-    ok = repeat_work(browser, &saved, text) && browser_submission(browser, trainee, text);
+    ok = repeat_work(browser, &saved, text) && submit_with_result(browser, &saved, trainee, text);
+  page_work_free(&saved);
+  return ok;
+}
+
+bool browser_submission_without_lab(const char *lab, const char *work, bool solved,
+                                    const char *trainee, struct text *text) {
+  struct page_work saved;
+  const struct work_heading heading = {
+      .lab = lab, .trainee = trainee, .result = solved ? SUBMISSION_SOLVED : NULL};
+  const char *problem = page_work_read(work, &saved);
+  bool ok = problem == NULL ? page_work_submit(&saved, &heading, text) : refuse(text, problem);
   page_work_free(&saved);
   return ok;
 }

@@ -1,5 +1,7 @@
 #include "sim/browser/page_work.h"
 #include "model/state/digest.h"
+#include "sim/labs/submission.h"
+#include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/program_version.h"
 #include "sim/text/growing_array.h"
 #include <stdlib.h>
@@ -69,13 +71,18 @@ static const char *version_of_defaults(uint64_t defaults) {
 
 static bool take_fields(char **at, struct page_work *work) {
   uint64_t defaults = 0, program = 0;
-  for (size_t i = 0; i < WORK_FIELD_COUNT; i++)
+  for (size_t i = 0; i < (work->format <= 3 ? WORK_END : WORK_FIELD_COUNT); i++)
     if (!take_hexadecimal(at, work->format == 1 && i == WORK_RECORDS ? '\n' : ' ',
                           &work->fields[i]))
       return false;
   if (work->format == 2 &&
       !(take_hexadecimal(at, ' ', &defaults) && take_hexadecimal(at, '\n', &program)))
     return false;
+  if (work->format <= 3) {
+    work->fields[WORK_END] = work->fields[WORK_TIME];
+    work->fields[WORK_COUNTED_HINTS] = work->fields[WORK_HINTS];
+    work->fields[WORK_COUNTED_SOLUTION] = work->fields[WORK_SOLUTION];
+  }
   work->version = work->format <= 2 ? version_of_defaults(defaults) : take_rest_of_line(at);
   return work->version != NULL && work->version[0] != '\0' &&
          strlen(work->version) <= WORK_VERSION_MAX && strchr(work->version, '\r') == NULL;
@@ -124,5 +131,52 @@ void page_work_free(struct page_work *work) {
 }
 
 bool page_work_is_of_this_version(const struct page_work *work) {
-  return work->format == PAGE_WORK_FORMAT && strcmp(work->version, program_version()) == 0;
+  return work->format > 2 && strcmp(work->version, program_version()) == 0;
+}
+
+static struct lab_help help_in_fields(uint64_t hints, uint64_t solution) {
+  return (struct lab_help){hints < SIZE_MAX ? (size_t)hints : SIZE_MAX, solution != 0};
+}
+
+struct lab_help page_work_shown_help(const struct page_work *work) {
+  return help_in_fields(work->fields[WORK_HINTS], work->fields[WORK_SOLUTION]);
+}
+
+struct counted_help page_work_counted_help(const struct page_work *work) {
+  const uint64_t *fields = work->fields;
+  return (struct counted_help){
+      help_in_fields(fields[WORK_COUNTED_HINTS], fields[WORK_COUNTED_SOLUTION]),
+      fields[WORK_COUNTED_IS_FINAL] != 0};
+}
+
+/* --- submitting --- */
+
+/* In work without the times of its lines, `advance` lines let all time pass. */
+bool page_work_submit(const struct page_work *work, const struct work_heading *heading,
+                      struct text *text) {
+  char error[LAB_ERROR_SIZE];
+  struct submitted_command *commands = calloc(work->count + 1, sizeof *commands);
+  for (size_t i = 0; commands != NULL && i < work->count; i++) {
+    const char *line = work->lines[i].command;
+    bool runs_to_its_end = i + 1 == work->count && work->fields[WORK_WAITS] != 0;
+    commands[i] = (struct submitted_command){
+        .time = work->lines[i].began, .text = runs_to_its_end ? scenario_line_command(line) : line};
+  }
+  const struct submitted_work submitted = {.lab = heading->lab,
+                                           .digest = work->fields[WORK_SOURCE],
+                                           .program = work->version,
+                                           .result = heading->result,
+                                           .has_format_1 = work->format <= 2,
+                                           .help = page_work_counted_help(work).help,
+                                           .commands = commands,
+                                           .count = work->count,
+                                           .end = work->fields[WORK_END],
+                                           .steps = heading->steps};
+  bool ok = commands != NULL && submission_write_work(&submitted, heading->trainee, text, error);
+  if (!ok) {
+    text_clear(text);
+    text_add(text, commands != NULL ? error : work_lacks_memory);
+  }
+  free(commands);
+  return ok;
 }

@@ -118,7 +118,7 @@ bool cmdlet_call_act(struct console *console, struct cmdlet_call *call, struct t
     text_add(line, piece);
   }
   if (call->is_as_in_powershell)
-    text_add(line, " -AsInPowerShell");
+    text_add(line, TYPED_LINE_ADDITION);
   call->acts = !call->has_failed;
   return call->acts;
 }

@@ -135,3 +135,9 @@ bool typed_line_may_be_scenarios(const char *line) {
   }
   return true;
 }
+
+size_t typed_line_shown_length(const char *line) {
+  size_t length = strlen(line), added = strlen(TYPED_LINE_ADDITION);
+  return length > added && strcmp(line + length - added, TYPED_LINE_ADDITION) == 0 ? length - added
+                                                                                   : length;
+}

@@ -2,6 +2,7 @@
 #define SIM_CONSOLE_TYPED_LINE_H
 /* Recognises the typed lines that the scenario language reads as they are. */
 #include <stdbool.h>
+#include <stddef.h>
 
 /* It begins with a command of the simulator, such as `vm` or `switch`. */
 bool typed_line_is_simulators(const char *line);
@@ -19,5 +20,11 @@ bool typed_line_is_plain_assignment(const char *line);
  * Get-VM O'Brien, or @{LogName=System}.  This is false if it has anything that only PowerShell
  * could evaluate. */
 bool typed_line_may_be_scenarios(const char *line);
+
+/* The console ends some lines with this; see cmdlet_is_as_in_powershell(). */
+#define TYPED_LINE_ADDITION " -AsInPowerShell"
+
+/* The length of a line without that addition, for showing it to the user. */
+size_t typed_line_shown_length(const char *line);
 
 #endif

@@ -61,12 +61,13 @@ static void put_explanation(struct text *json, const struct lab *lab) {
 
 void lab_attempt_json(struct lab_attempt *attempt, const char *key, struct text *json) {
   const struct lab *lab = lab_attempt_lab(attempt);
-  struct lab_help help = lab_attempt_help(attempt);
+  struct lab_help help = lab_attempt_shown_help(attempt);
   struct lab_grade grade = lab_attempt_grade(attempt);
   json_begin_object(json, key);
   json_put_string(json, "name", lab->name);
   json_put_string(json, "title", lab->title);
   put_texts(json, "tasks", &lab->tasks, lab->tasks.count);
+  json_put_bool(json, "hasWork", grade.score.has_work);
   put_checks(json, &grade);
   json_put_bool(json, "solved", grade.solved);
   put_texts(json, "hints", &lab->hints, help.hints);
@@ -105,18 +106,19 @@ static void say_task(struct lab_attempt *attempt, struct world_line *answer) {
 
 static void say_hint(struct lab_attempt *attempt, struct world_line *answer) {
   const struct lab *lab = lab_attempt_lab(attempt);
-  struct lab_help help = lab_attempt_help(attempt);
+  struct lab_help help = lab_attempt_shown_help(attempt);
   if (help.hints < lab->hints.count)
     text_format(&answer->output, "%s\n", lab->hints.items[help.hints++]);
   else
     text_format(&answer->output, "no more hints%s\n",
                 lab->solution.count > 0 ? "; 'solution' shows the solution" : "");
-  lab_attempt_set_help(attempt, help);
+  lab_attempt_show_help(attempt, help);
+  lab_attempt_count_help(attempt, help);
 }
 
 static void say_solution(struct lab_attempt *attempt, struct world_line *answer) {
   const struct lab *lab = lab_attempt_lab(attempt);
-  struct lab_help help = lab_attempt_help(attempt);
+  struct lab_help help = lab_attempt_shown_help(attempt);
   if (lab->solution.count == 0) {
     text_add(&answer->output, "this copy of the lab has no solution\n");
     return;
@@ -125,7 +127,8 @@ static void say_solution(struct lab_attempt *attempt, struct world_line *answer)
     text_format(&answer->output, "%s\n", lab->solution.items[i]->text);
   explain(lab, &answer->output);
   help.solution_shown = true;
-  lab_attempt_set_help(attempt, help);
+  lab_attempt_show_help(attempt, help);
+  lab_attempt_count_help(attempt, help);
 }
 
 static void return_check(const struct lab_check *check, struct typed_answer *typed) {

@@ -2,6 +2,7 @@
 #include "sim/labs/lab_names.h"
 #include "sim/labs/lab_offers.h"
 #include "sim/labs/lab_rules.h"
+#include "sim/requests/world_deeds.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/course_check.h"
@@ -25,6 +26,8 @@ struct lab_history {
   uint64_t began, steps_before; /* at the task */
   uint64_t validations_before;
   bool has_work;
+  bool has_changed; /* by work that the cluster accepted */
+  uint64_t changed_at;
   char not_offered[LAB_FOUND_SIZE];       /* the first command that the lab would have refused */
   char exchanged[LAB_NAMES_PROBLEM_SIZE]; /* the first name that went to another object */
   struct course_sight sights[];           /* one for each check; only history checks use theirs */
@@ -32,7 +35,8 @@ struct lab_history {
 
 struct lab_attempt {
   struct lab *lab;
-  struct lab_help help;
+  struct lab_help shown;
+  struct counted_help counted;
   struct scenario *reader; /* runs the checks; it does not own its world */
   bool following;
   char first_witness[LAB_FOUND_SIZE]; /* at the task */
@@ -148,17 +152,16 @@ bool lab_attempt_begin(struct lab_attempt *attempt, struct world *world,
              attempt->lab->path);
     return false;
   }
-  reader->world = world;
+  lab_attempt_follow(attempt, world);
   reader->file = &attempt->lab->file;
   reader->accepts_any_value = true; /* see lab_attempt_warnings() */
-  reader->backend = sim_backend_again(world);
   reader->level = world_cluster(world)->level;
   attempt->history->began = world_now(world);
   attempt->history->not_offered[0] = '\0';
   snprintf(attempt->first_witness, sizeof attempt->first_witness, "%s", witness_of(reader));
   attempt->history->steps_before = world_record_count(world);
   attempt->history->validations_before = world_validation_count(world);
-  attempt->history->has_work = false;
+  attempt->history->has_work = attempt->history->has_changed = false;
   for (size_t i = 0; i < attempt->count; i++)
     if (attempt->parsed[i].historic &&
         !begin_check(reader, &attempt->parsed[i], &attempt->history->sights[i])) {
@@ -195,10 +198,17 @@ static struct course_watch watch_of(struct lab_attempt *attempt, size_t i) {
                                      : (struct course_watch){.context = NULL};
 }
 
+static void note_trainee_change(struct lab_attempt *attempt) {
+  attempt->history->has_changed = true;
+  attempt->history->changed_at = world_now(attempt->reader->world);
+}
+
 void lab_attempt_observe(struct lab_attempt *attempt) {
   struct heard_step step;
   if (attempt->following && world_heard_step(attempt->reader->world, &step) && step.is_request) {
     attempt->history->has_work = true;
+    if (heard_step_is_change(&step))
+      note_trainee_change(attempt);
     /* An exchange counts even if it is reversed, because history checks have watched the wrong
      * object meanwhile. */
     if (attempt->history->exchanged[0] == '\0')
@@ -211,10 +221,22 @@ void lab_attempt_observe(struct lab_attempt *attempt) {
   }
 }
 
+static void observe_record(void *attempt, const struct record *record) {
+  (void)record;
+  lab_attempt_observe(attempt);
+}
+
+struct world_watcher lab_attempt_watcher(struct lab_attempt *attempt) {
+  return (struct world_watcher){.context = attempt, .on_record = observe_record};
+}
+
 void lab_attempt_hear(struct lab_attempt *attempt, const char *line) {
   char error[LAB_ERROR_SIZE];
+  struct words words;
   if (!attempt->following || !lab_line_is_work(line))
     return;
+  if (words_begin(line, "fault", &words)) /* one that is to come later is no step yet */
+    note_trainee_change(attempt);
   if (scenario_line_effect(line) == LINE_CHANGES)
     attempt->history->has_work = true;
   /* The witness is judged by its present share or account, because it can be replaced. */
@@ -269,16 +291,43 @@ uint64_t lab_attempt_steps(const struct lab_attempt *attempt) {
              : 0;
 }
 
-/* --- help --- */
-
-struct lab_help lab_attempt_help(const struct lab_attempt *attempt) {
-  return attempt->help;
+bool lab_attempt_has_changed(const struct lab_attempt *attempt, uint64_t *changed_at) {
+  *changed_at = attempt->history->changed_at;
+  return attempt->history->has_changed;
 }
 
-void lab_attempt_set_help(struct lab_attempt *attempt, struct lab_help help) {
-  attempt->help = help;
+struct world *lab_attempt_world(const struct lab_attempt *attempt) {
+  return attempt->reader->world;
+}
+
+void lab_attempt_follow(struct lab_attempt *attempt, struct world *world) {
+  attempt->reader->world = world;
+  attempt->reader->backend = sim_backend_again(world);
+}
+
+/* --- help --- */
+
+struct lab_help lab_attempt_shown_help(const struct lab_attempt *attempt) {
+  return attempt->shown;
+}
+
+void lab_attempt_show_help(struct lab_attempt *attempt, struct lab_help help) {
+  attempt->shown = help;
   if (help.hints > attempt->lab->hints.count)
-    attempt->help.hints = attempt->lab->hints.count;
+    attempt->shown.hints = attempt->lab->hints.count;
+}
+
+struct counted_help lab_attempt_counted_help(const struct lab_attempt *attempt) {
+  return attempt->counted;
+}
+
+void lab_attempt_count_help(struct lab_attempt *attempt, struct lab_help help) {
+  (void)lab_attempt_grade(attempt); /* nobody may have asked since the lab was solved */
+  attempt->counted = counted_help_join(attempt->counted, (struct counted_help){.help = help});
+}
+
+void lab_attempt_count_earlier_help(struct lab_attempt *attempt, struct counted_help earlier) {
+  attempt->counted = counted_help_join(earlier, attempt->counted);
 }
 
 /* --- the grade --- */
@@ -432,6 +481,7 @@ static struct lab_grade grade_of(struct lab_attempt *attempt, bool rounds_times)
     grade_names(attempt, &grade);
   grade.solved = attempt->following && !attempt->lab->is_exam && grade.met == grade.count;
   grade.score = score_of(attempt, &grade);
+  attempt->counted.is_final = attempt->counted.is_final || grade.solved;
   return grade;
 }
 

@@ -6,6 +6,7 @@
  * lab_session.h runs an attempt in a session. The owner of any other world calls
  * lab_attempt_begin(), lab_attempt_hear() and lab_attempt_observe() itself. */
 #include "sim/labs/lab_description.h"
+#include "sim/labs/lab_help.h"
 #include "sim/requests/world_history.h"
 #include "sim/scenario/world_line.h"
 
@@ -37,6 +38,9 @@ void lab_attempt_suspend(struct lab_attempt *attempt);
 /* Call this from a world_watcher, for every record. */
 void lab_attempt_observe(struct lab_attempt *attempt);
 
+/* A watcher that does only that. */
+struct world_watcher lab_attempt_watcher(struct lab_attempt *attempt);
+
 /* Call this with each of the trainee's commands, for `check commands`. */
 void lab_attempt_hear(struct lab_attempt *attempt, const char *line);
 
@@ -52,15 +56,28 @@ struct world_companion lab_attempt_companion(struct lab_attempt *attempt);
 /* The number of steps that the world has taken since the task. */
 uint64_t lab_attempt_steps(const struct lab_attempt *attempt);
 
+/* Whether the trainee has changed something since the task.  If so, sets the last such time. */
+bool lab_attempt_has_changed(const struct lab_attempt *attempt, uint64_t *changed_at);
+
+struct world *lab_attempt_world(const struct lab_attempt *attempt);
+
+/* Lets the history checks read a copy of that world, or the world itself again. */
+void lab_attempt_follow(struct lab_attempt *attempt, struct world *world);
+
 /* --- help, which undo does not take back --- */
 
-struct lab_help {
-  size_t hints;
-  bool solution_shown;
-};
+/* What this attempt displays.  Setting it does not count it. */
+struct lab_help lab_attempt_shown_help(const struct lab_attempt *attempt);
+void lab_attempt_show_help(struct lab_attempt *attempt, struct lab_help help);
 
-struct lab_help lab_attempt_help(const struct lab_attempt *attempt);
-void lab_attempt_set_help(struct lab_attempt *attempt, struct lab_help help);
+/* What a submission states.  It becomes final when a grade finds the lab solved. */
+struct counted_help lab_attempt_counted_help(const struct lab_attempt *attempt);
+
+/* Counts help that the trainee sees now. */
+void lab_attempt_count_help(struct lab_attempt *attempt, struct lab_help help);
+
+/* Counts the help of an earlier attempt at the lab. */
+void lab_attempt_count_earlier_help(struct lab_attempt *attempt, struct counted_help earlier);
 
 /* --- the grade --- */
 

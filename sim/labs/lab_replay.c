@@ -90,22 +90,25 @@ static bool reach(struct replay *replay, uint64_t time, size_t line) {
   return run(replay, command, line);
 }
 
-static bool run_all(struct replay *replay, const struct submission *submission) {
+static bool run_commands_of(struct replay *replay, const struct submission *submission) {
   for (size_t i = 0; i < submission->count; i++) {
     const struct submitted_command *command = &submission->commands[i];
     if (lab_line_is_work(command->text) && (!reach(replay, command->time, command->line) ||
                                             !run(replay, command->text, command->line)))
       return false;
   }
-  return reach(replay, submission->end, submission->end_line);
+  return true;
 }
 
 bool lab_replay_in(struct session *session, struct lab_session *lab,
                    const struct submission *submission, struct lab_verdict *verdict) {
   struct replay replay = {.session = session, .lab = lab};
-  bool ok = run_all(&replay, submission);
-  if (ok)
-    lab_attempt_set_help(lab_session_attempt(lab), submission->help);
+  bool ok = run_commands_of(&replay, submission);
+  if (ok) {
+    lab_attempt_show_help(lab_session_attempt(lab), submission->help);
+    lab_attempt_count_earlier_help(lab_session_attempt(lab),
+                                   (struct counted_help){.help = submission->help});
+  }
   *verdict = replay.verdict;
   return ok;
 }
@@ -152,7 +155,8 @@ struct lab_verdict lab_replay_within(struct lab *lab, const struct submission *s
                                               &replay.verdict.skipped, error);
   if (replay.lab == NULL)
     text_format(&replay.verdict.details, "%s\n", error);
-  else if (run_all(&replay, submission))
+  else if (run_commands_of(&replay, submission) &&
+           reach(&replay, submission->end, submission->end_line))
     lab_replay_grade(lab_session_attempt(replay.lab), &replay.verdict);
   if (limits != NULL && replay.lab != NULL)
     (void)raise_limits(limits, session_world(replay.session));

@@ -43,9 +43,9 @@ struct lab_verdict lab_replay_within(struct lab *lab, const struct submission *s
 #define SHARED_PREFIX "shared "
 bool shared_submission_is(const struct submission *submission);
 
-/* Runs the commands in a session whose lab has just started, so that a trainee can go on. Files and
- * waits are those of the session's host. Sets only the texts of `verdict`, and returns false
- * if the replay has not reached the end. */
+/* Runs the commands in a session whose lab has just started, so that a trainee can go on. No time
+ * passes after the last one. Files and waits are those of the session's host. Sets only the texts
+ * of `verdict`, and returns false if the replay has not reached that command. */
 bool lab_replay_in(struct session *session, struct lab_session *lab,
                    const struct submission *submission, struct lab_verdict *verdict);
 

@@ -1,6 +1,6 @@
 #include "sim/labs/lab_session.h"
 #include "sim/labs/lab_rules.h"
-#include "sim/requests/world.h"
+#include "sim/labs/lab_settling.h"
 #include "sim/scenario/session_file.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -127,7 +127,7 @@ bool lab_session_submit(struct lab_session *lab, const char *trainee, struct tex
     commands[i] = (struct submitted_command){.time = line->began, .text = line->command};
   }
   bool ok = submission_write(lab->attempt, trainee, commands, count,
-                             world_now(session_world(lab->session)), text, error);
+                             lab_ending_of(lab->attempt).time, text, error);
   free(commands);
   return ok;
 }

@@ -54,19 +54,24 @@ void submission_write_trainee(const char *trainee, struct text *text) {
   write_line(text, trainee);
 }
 
+static void write_help(struct lab_help help, struct text *text) {
+  text_format(text, "hints: %zu\nsolution shown: %s", help.hints,
+              help.solution_shown ? "yes" : "no");
+}
+
 static void write_fields(const struct submitted_work *work, const char *trainee,
                          struct text *text) {
   text_format(text, SUBMISSION_PREFIX "%d\n", work->has_format_1 ? 1 : FORMAT_VERSION);
   submission_write_trainee(trainee, text);
   text_add(text, "lab: ");
-  write_line(text, work->lab->name);
-  text_format(text, "digest: %016llx\nprogram: %s\n", (unsigned long long)work->lab->digest,
+  write_line(text, work->lab);
+  text_format(text, "digest: %016llx\nprogram: %s\n", (unsigned long long)work->digest,
               work->program);
   if (work->has_format_1 && strcmp(work->program, "0.2.0") != 0)
     text_format(text, "defaults: %.*s\n", (int)(strrchr(work->program, '.') - work->program),
                 work->program);
-  text_format(text, "hints: %zu\nsolution shown: %s\n\n", work->help.hints,
-              work->help.solution_shown ? "yes" : "no");
+  write_help(work->help, text);
+  text_add(text, "\n\n");
 }
 
 bool submission_write_work(const struct submitted_work *work, const char *trainee,
@@ -110,14 +115,16 @@ bool submission_write(struct lab_attempt *attempt, const char *trainee,
                       struct text *text, char error[LAB_ERROR_SIZE]) {
   char result[SUBMISSION_FIELD_SIZE];
   struct lab_grade grade = lab_attempt_grade(attempt);
-  struct submitted_work work = {.lab = lab_attempt_lab(attempt),
+  const struct lab *lab = lab_attempt_lab(attempt);
+  struct submitted_work work = {.lab = lab->name,
+                                .digest = lab->digest,
                                 .program = program_version(),
-                                .help = lab_attempt_help(attempt),
+                                .help = lab_attempt_counted_help(attempt).help,
                                 .commands = commands,
                                 .count = count,
                                 .end = end,
                                 .steps = lab_attempt_steps(attempt)};
-  if (!work.lab->is_exam)
+  if (!lab->is_exam)
     work.result = submission_describe_result(grade.solved, &grade.score, result);
   return submission_write_work(&work, trainee, text, error);
 }
@@ -173,6 +180,23 @@ static void restore_blanks(struct text *text) {
 void submission_decode(const char *bytes, size_t size, struct text *text) {
   to_utf8(bytes, size, text);
   restore_blanks(text);
+}
+
+/* No field has a line break, so the first lines with these keys are the fields. */
+void submission_restate_help(const char *bytes, size_t size, struct lab_help help,
+                             struct text *text) {
+  struct text own = {0};
+  submission_decode(bytes, size, &own);
+  const char *start = text_get(&own), *first = strstr(start, "\nhints:");
+  const char *last = first != NULL ? strstr(first, "\nsolution shown:") : NULL;
+  if (last != NULL) {
+    text_add_n(text, start, (size_t)(first + 1 - start));
+    write_help(help, text);
+    start = last + 1 + strcspn(last + 1, "\r\n");
+  }
+  text_add(text, start);
+  text->failed = text->failed || own.failed;
+  text_free(&own);
 }
 
 static bool begins_like_submission(const char *text) {

@@ -34,7 +34,7 @@ struct submission {
   struct lab_help help;
   struct submitted_command *commands;
   size_t count;
-  uint64_t end; /* the time at which it was submitted */
+  uint64_t end; /* the time at which it is graded */
   size_t end_line;
   char *bytes; /* holds the texts of the commands */
 };
@@ -47,7 +47,8 @@ bool submission_write(struct lab_attempt *attempt, const char *trainee,
 
 /* Work that is written as it was stored, without a replay. */
 struct submitted_work {
-  const struct lab *lab;
+  const char *lab;
+  uint64_t digest;     /* of the lab */
   const char *program; /* the version in which the work was done */
   const char *result;  /* or NULL */
   bool has_format_1;   /* so that a program before 0.12.0 can still give its own grade */
@@ -63,6 +64,10 @@ bool submission_write_work(const struct submitted_work *work, const char *traine
 /* Returns `result`, set to "solved" or a text such as "not solved, 2 of 3 goals reached". */
 const char *submission_describe_result(bool solved, const struct lab_score *score,
                                        char result[SUBMISSION_FIELD_SIZE]);
+
+/* Appends a valid submission with this help in place of the one that it states. */
+void submission_restate_help(const char *bytes, size_t size, struct lab_help help,
+                             struct text *text);
 
 bool submission_is_of_other_release(const struct submission *submission);
 

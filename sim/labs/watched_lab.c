@@ -10,11 +10,6 @@ struct watched_lab {
   struct lab_attempt *attempt;
 };
 
-static void on_record(void *context, const struct record *record) {
-  (void)record;
-  lab_attempt_observe(context);
-}
-
 static bool begin(struct watched_lab *lab, struct world *world, const char *path,
                   char error[LAB_ERROR_SIZE]) {
   struct lab *description = lab_read(path, error);
@@ -37,7 +32,8 @@ struct watched_lab *watched_lab_begin(struct world *world, const char *path, cha
     watched_lab_free(lab);
     return NULL;
   }
-  world_watch(world, &(struct world_watcher){.context = lab->attempt, .on_record = on_record});
+  const struct world_watcher watcher = lab_attempt_watcher(lab->attempt);
+  world_watch(world, &watcher);
   return lab;
 }
 

@@ -116,6 +116,27 @@ bool world_heard_refusal(const struct world *world, struct heard_step *step) {
   return true;
 }
 
+/* Other events can change what their effects do not list, such as a name. */
+static bool only_asks_for_state(enum event_kind kind) {
+  return kind == EVENT_ONLINE_RESOURCE || kind == EVENT_OFFLINE_RESOURCE ||
+         kind == EVENT_ONLINE_GROUP || kind == EVENT_ONLINE_GROUP_ON ||
+         kind == EVENT_OFFLINE_GROUP || kind == EVENT_PAUSE_NODE;
+}
+
+bool world_request_has_changed(const struct event *event, const struct effects *effects) {
+  return !is_refusal(effects->status) &&
+         (!only_asks_for_state(event->kind) ||
+          effects->change_count + effects->order_count + effects->follow_up_count > 0);
+}
+
+bool heard_step_is_change(const struct heard_step *step) {
+  return step->is_request && world_request_has_changed(step->event, step->effects);
+}
+
+uint64_t world_change_count(const struct world *world) {
+  return world->changes;
+}
+
 /* --- validations --- */
 
 static bool count_validation(struct world *world, const void *arguments) {
@@ -128,6 +149,7 @@ static bool count_validation(struct world *world, const void *arguments) {
 
 void world_note_validation(struct world *world, uint64_t hosts) {
   (void)world_do(world, count_validation, &hosts, sizeof hosts);
+  world->changes--; /* it only has to be in the history */
 }
 
 uint64_t world_validation_count(const struct world *world) {

@@ -24,6 +24,13 @@ bool world_heard_step(const struct world *world, struct heard_step *step);
 /* The same for a step that the model refused.  Only the first four members are set. */
 bool world_heard_refusal(const struct world *world, struct heard_step *step);
 
+/* Whether the step is a request that has changed something. */
+bool heard_step_is_change(const struct heard_step *step);
+
+/* Grows when a command or a call changes the world, but not with a refusal, a validation or the
+ * passing of time.  It is no part of the state, so an undo leaves it as it is. */
+uint64_t world_change_count(const struct world *world);
+
 /* Notes that Test-Cluster has validated the hosts, a bit each.  A validation changes nothing in the
  * cluster, so it is no step and watchers do not hear of it. */
 void world_note_validation(struct world *world, uint64_t hosts);

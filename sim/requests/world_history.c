@@ -97,6 +97,7 @@ bool world_do(struct world *world, world_action *action, const void *arguments, 
   void *logged = log_change(world, action, size);
   if (logged != NULL)
     memcpy(logged, arguments, size);
+  world->changes++;
   return action(world, arguments);
 }
 
@@ -123,7 +124,9 @@ bool world_do_event(struct world *world, const struct event *event, struct effec
     if (event->name != NULL)
       logged->event.name = memcpy(logged->borrowed + list_size, event->name, name_size);
   }
-  return world_apply_and_compare(world, event, effects);
+  bool legal = world_apply_and_compare(world, event, effects);
+  world->changes += legal && world_request_has_changed(event, effects);
+  return legal;
 }
 
 /* An engine is one block of memory, which has the same layout in every copy of the world. */
@@ -149,6 +152,7 @@ void world_wrote(struct world *world, void *field, size_t size, enum object_kind
     *logged = (struct logged_write){.offset = offset, .size = size, .kind = kind, .index = index};
     memcpy(logged->value, field, size);
   }
+  world->changes++;
   store_mark(world->store, kind, index);
 }
 

@@ -29,6 +29,7 @@ struct world {
   bool is_unwatched;             /* see world_history_set_unwatched() */
   struct line_place place;       /* see world_history_place() */
   uint64_t lines_begun;
+  uint64_t changes;                             /* see world_change_count() */
   struct difference_set differences;            /* met, and not taken yet */
   uint64_t overdue_moves;                       /* see placement_differences_of_sites() */
   struct default_folder_vm *default_folder_vms; /* see default_folder.h */
@@ -46,6 +47,9 @@ bool world_apply_request(struct world *world, const struct event *event, struct 
 /* world_apply_request(), which also meets the event's differences from Windows. */
 bool world_apply_and_compare(struct world *world, const struct event *event,
                              struct effects *effects);
+
+/* Whether the cluster has accepted a request, and it was not for a state that held already. */
+bool world_request_has_changed(const struct event *event, const struct effects *effects);
 
 /* A request was refused at this limit, or at none. */
 void world_meet_limit(struct world *world, enum limit limit);

@@ -6,6 +6,19 @@
 #include <stdio.h>
 #include <string.h>
 
+static enum world_run wait_in_trial(void *context, struct world *world, uint64_t deadline,
+                                    world_condition *condition, void *condition_context) {
+  (void)context;
+  return world_run(world, deadline, condition, condition_context);
+}
+
+static const char *drop_file(void *context, const char *path, const struct text *content) {
+  (void)context, (void)path, (void)content;
+  return NULL;
+}
+
+const struct scenario_host world_line_trial_host = {.wait = wait_in_trial, .give_file = drop_file};
+
 static void refuse(struct world_line *answer, size_t column, const char *error) {
   answer->column = column;
   snprintf(answer->error, sizeof answer->error, "%s", error);

@@ -35,6 +35,9 @@ void world_line_run(struct world *world, const char *line, struct world_line *an
 struct scenario_course;
 struct scenario_host;
 
+/* For lines that only try something out: waits take no real time, and files are dropped. */
+extern const struct scenario_host world_line_trial_host;
+
 /* Like world_line_run().  If the host marks the world during a wait, only what the command does
  * after that is taken back. */
 void world_line_run_with(struct world *world, const char *line, const struct scenario_host *host,

@@ -426,5 +426,6 @@ void server_close(struct server *server) {
   world_destroy(server->world);
   dashboard_free(server->dashboard);
   gap_record_clear(&server->gaps);
+  help_list_free(&server->help);
   free(server);
 }

@@ -26,12 +26,14 @@ static void begin_generation(struct server *server, uint64_t steps, bool has_act
   server->busy_period++;
   server->period_has_change = false;
   server->has_acted = has_acted;
+  server->changes_before = world_change_count(server->world);
   server->uncommitted = true;
   server_anchor_clock(server);
 }
 
 static void go_to(struct server *server, const struct server_snapshot *snapshot) {
   disconnect_clients(server);
+  server_leave_lab(server);
   if (!world_restore(server->world, snapshot->world))
     server_fail(server, "out of memory");
   world_look_from(server->world, CLUSTER_NONE);
@@ -52,6 +54,7 @@ static void begin_history(struct server *server) {
 
 void server_begin(struct server *server) {
   server->base = server->beginning;
+  server->changes_before = world_change_count(server->world);
   server_begin_lab(server);
   begin_history(server);
 }

@@ -23,6 +23,16 @@ static void on_record(void *context, const struct record *record) {
     lab_attempt_observe(attempt);
 }
 
+static struct counted_help join_help(struct server *server, const struct lab_attempt *attempt) {
+  return help_list_join(&server->help, lab_attempt_lab(attempt)->digest,
+                        lab_attempt_counted_help(attempt));
+}
+
+void server_leave_lab(struct server *server) {
+  if (server_attempt(server) != NULL)
+    (void)join_help(server, server_attempt(server));
+}
+
 void server_begin_lab(struct server *server) {
   char error[LAB_ERROR_SIZE];
   struct lab_attempt *attempt = server_lab(server);
@@ -31,6 +41,7 @@ void server_begin_lab(struct server *server) {
   if (!server->lab_watches)
     world_watch(server->world, &(struct world_watcher){.context = server, .on_record = on_record});
   server->lab_watches = true;
+  lab_attempt_count_earlier_help(attempt, join_help(server, attempt));
   if (!lab_attempt_begin(attempt, server->world, error))
     server_fail(server, error);
   else if ((server->beginning->seen = lab_attempt_remember(attempt)) == NULL)

@@ -2,6 +2,8 @@
 #define SIM_SERVER_SERVER_STATE_H
 /* The server's data, for the files of sim/server only. */
 #include "sim/clusapi/cluster_handles.h"
+#include "sim/labs/lab_help.h"
+#include "sim/requests/world_deeds.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/others_turn.h"
 #include "sim/scenario/language/gap_record.h"
@@ -93,6 +95,7 @@ struct server {
   struct server_dlls *dlls;    /* NULL unless it runs resource DLLs */
   struct live_story *story;    /* may be NULL */
   bool lab_watches;
+  struct help_list help; /* in the labs that were replaced */
   uint64_t generation, first_own_notice, loads;
   bool uncommitted;
   char failure[512];
@@ -115,7 +118,8 @@ struct server {
   uint64_t notices_seen;     /* by the waiting calls */
   uint64_t busy_period;      /* from 1; it ends when the cluster is quiet */
   bool period_has_change;
-  bool has_acted; /* a client has, since the cluster was replaced */
+  bool has_acted;          /* a client has changed the cluster since it was replaced */
+  uint64_t changes_before; /* world_change_count() at that time */
   uint32_t busy_group;
   size_t required_waits;    /* see server_require_waits() */
   uint64_t real_time_speed; /* see server_keep_real_time() */
@@ -265,6 +269,9 @@ struct lab_attempt *server_attempt(const struct server *server);
 
 /* Points the checks of the beginning's lab at the server's world. */
 void server_begin_lab(struct server *server);
+
+/* Call this before the lab is replaced, so that its help counts if it is started again. */
+void server_leave_lab(struct server *server);
 void server_lab_hear(struct server *server, const char *line);
 void server_lab_standing(struct server *server, struct text *output);
 

@@ -94,7 +94,9 @@ void server_wait_on(struct server *server, struct server_receiver *receiver) {
 void server_note_change(struct server *server, const struct server_wait *wait) {
   wait->client->changed_in = server->busy_period;
   wait->client->changer = wait->thread;
-  server->period_has_change = server->has_acted = true;
+  server->period_has_change = true;
+  server->has_acted =
+      server->has_acted || world_change_count(server->world) != server->changes_before;
   server->uncommitted = true;
 }
 

@@ -1,6 +1,7 @@
 #include "sim/server/shared_submission.h"
 #include "model/state/status.h"
 #include "sim/labs/lab_rules.h"
+#include "sim/labs/lab_settling.h"
 #include "sim/server/hex.h"
 #include "sim/server/server_state.h"
 #include <inttypes.h>
@@ -82,6 +83,11 @@ void server_submit(struct server *server, const char *trainee, struct remote_ans
     return;
   }
   struct writer writer = {.failed = !server_work(server, &work)};
+  struct lab_ending ending = lab_ending_of(server_lab(server));
+  if (!writer.failed) {
+    work.items[work.count - 1].time = ending.time;
+    work.items[work.count - 1].steps += ending.instants;
+  }
   writer.commands = calloc(work.count + 1, sizeof *writer.commands);
   writer.entries = calloc(work.count + 1, sizeof *writer.entries);
   writer.failed = writer.failed || writer.commands == NULL || writer.entries == NULL;
@@ -89,7 +95,7 @@ void server_submit(struct server *server, const char *trainee, struct remote_ans
        i++)
     add_entry(&writer, &work.items[i]);
   if (writer.failed || !submission_write(server_lab(server), trainee, writer.commands, writer.count,
-                                         world_now(server->world), &answer->line.output, error))
+                                         ending.time, &answer->line.output, error))
     remote_answer_fail(answer, WIN32_SUCCESS, "%s", error);
   while (writer.count > 0)
     free((char *)writer.commands[--writer.count].text);

@@ -406,7 +406,7 @@ Test(browser, damaged_and_outdated_work_is_refused) {
   /* With a valid checksum, as if this version had simulated these lines differently. */
   struct text other = {0}, body = {0};
   text_format(&body, "%s>0 Suspend-ClusterNode N1\n", strchr(saved, '\n') + 1);
-  text_format(&other, "wsfcsim work 3 %llx\n%s",
+  text_format(&other, "wsfcsim work 4 %llx\n%s",
               (unsigned long long)digest_text(DIGEST_START, text_get(&body)), text_get(&body));
   cr_assert_not(try_open(SMALL_BROWSER_LAB, text_get(&other)));
   assert_has(text_get(&said), "do not lead to the saved state");
@@ -453,7 +453,7 @@ Test(browser, work_of_another_version_continues_although_it_ends_at_another_time
     cr_assert(try_open(SMALL_BROWSER_LAB, saved) && said.used == 0, "%s", text_get(&said));
     free(saved);
   }
-  cr_assert_not(try_work(4, "0 0 0 0 1 7.1.0\n"));
+  cr_assert_not(try_work(5, "0 0 0 0 1 7.1.0\n"));
   assert_has(text_get(&said), "needs a newer version");
 }
 
@@ -569,28 +569,153 @@ Test(browser, undo_takes_back_events_and_marks) {
   free(after);
 }
 
-Test(browser, a_submission_gets_the_grade_that_the_page_shows) {
+/* Grades the submission in `said` with the trainer's lab. */
+static struct lab_verdict verdict_in(const char *lab_text) {
+  char error[LAB_ERROR_SIZE];
+  struct submission submission;
+  struct lab *lab = lab_parse("small", lab_text, strlen(lab_text), error);
+  cr_assert(submission_parse(said.bytes, said.used, &submission, error), "%s", error);
+  browser_close(page); /* ClusAPI serves one cluster at a time */
+  page = NULL;
+  struct lab_verdict verdict = lab_replay(lab, &submission);
+  lab_verdict_free(&verdict);
+  submission_free(&submission);
+  lab_free(lab);
+  return verdict;
+}
+
+static const char *submission(void) {
+  cr_assert(browser_submission(page, "Kim", fresh()), "%s", text_get(&said));
+  return text_get(&said);
+}
+
+Test(browser, a_submission_gets_the_grade_that_the_page_shows_or_is_about_to) {
   static const struct {
     uint64_t seconds;
+    bool is_shown_solved;
     enum lab_result result;
-  } rows[] = {{3, LAB_NOT_SOLVED}, {60, LAB_SOLVED}, {121, LAB_NOT_SOLVED}};
-  char error[LAB_ERROR_SIZE];
-  struct lab *lab = lab_parse("small", SMALL_BROWSER_LAB, strlen(SMALL_BROWSER_LAB), error);
+  } rows[] = {{3, false, LAB_SOLVED}, {60, true, LAB_SOLVED}, {121, false, LAB_NOT_SOLVED}};
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
-    struct submission submission;
     open_lab();
     browser_set_clock(page, BROWSER_RUNNING, 500);
     run(DRAIN);
     pass(rows[i].seconds);
-    check_row(i, (strstr(frame(), "\"solved\":true") != NULL) == (rows[i].result == LAB_SOLVED));
-    cr_assert(browser_submission(page, "Kim", fresh()));
-    cr_assert(submission_parse(said.bytes, said.used, &submission, error), "%s", error);
-    struct lab_verdict verdict = lab_replay(lab, &submission);
-    check_row(i, verdict.result == rows[i].result);
-    text_free(&verdict.details);
-    submission_free(&submission);
+    check_row(i, (strstr(frame(), "\"solved\":true") != NULL) == rows[i].is_shown_solved);
+    submission();
+    check_row(i, verdict_in(SMALL_BROWSER_LAB).result == rows[i].result);
   }
-  lab_free(lab);
+}
+
+#define LAB_WITH(checks) SMALL_BROWSER_CLUSTER "task \"Do it.\"\n" checks
+
+/* Its Cluster service has crashed, and the VMs restart elsewhere after four minutes. */
+#define URGENT_LAB                                                                                 \
+  SMALL_BROWSER_CLUSTER "fault service N1 crash\nadvance 1min\ntask \"Do it.\"\n"                  \
+                        "check node N3 State Paused\ncheck downtime A below 1s\n"
+
+Test(browser, what_was_begun_ends_in_the_submission_but_not_in_the_work) {
+  static const struct {
+    const char *lab, *line;
+    enum lab_result result;
+    size_t broken_limits;
+  } rows[] = {
+      {SMALL_BROWSER_LAB, "Suspend-ClusterNode N1 -Drain", LAB_SOLVED, 0},
+      {LAB_WITH("check for 2min node N1 State Down\n"), "fault host N1 crash", LAB_SOLVED, 0},
+      /* The cmdlet moves the second role only after the first. */
+      {SMALL_BROWSER_LAB, "Get-ClusterGroup A, B | Move-ClusterVirtualMachineRole -Node N2",
+       LAB_SOLVED, 0},
+      {SMALL_BROWSER_LAB, "fault host N1 crash", LAB_NOT_SOLVED, 2},
+      {URGENT_LAB, "Suspend-ClusterNode N2", LAB_NOT_SOLVED, 1},
+      {URGENT_LAB, "Suspend-ClusterNode N3", LAB_SOLVED, 0}, /* at once, so no time passes */
+      {URGENT_LAB, "Test-Connection N1", LAB_NOT_SOLVED, 0}};
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    cr_assert(try_open(rows[i].lab, NULL), "%s", text_get(&said));
+    uint64_t start = now();
+    run(rows[i].line);
+    uint64_t left = digest();
+    char *saved = work(), *direct = text_duplicate(submission());
+    check_row(i, digest() == left && now() == start);
+    check_row(i, try_open(rows[i].lab, saved) && digest() == left);
+    cr_expect_str_eq(submission(), direct, "row %zu: %s", i, text_get(&said));
+    cr_assert(browser_submission_without_lab("small", saved, false, "Kim", fresh()));
+    check_row(i, strncmp(text_get(&said), direct, said.used) == 0); /* it lacks only the result */
+    struct lab_verdict verdict = verdict_in(rows[i].lab);
+    check_row(i, verdict.result == rows[i].result);
+    check_row(i, verdict.score.broken_limits == rows[i].broken_limits);
+    free(saved);
+    free(direct);
+  }
+}
+
+Test(browser, time_stands_after_a_command_that_has_changed_nothing) {
+  static const struct {
+    const char *line;
+    uint64_t seconds;
+  } rows[] = {{"Test-Connection N1", 0},
+              {"Test-Connection nobody -Quiet", 5},
+              {"Test-NetConnection N2", 0},
+              {"Test-Cluster", 0},
+              {"Resume-ClusterNode N2", 0},
+              {"Move-ClusterVirtualMachineRole A -Node N2", 0},
+              {"Start-ClusterGroup 'Cluster Group'", 0}};
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    cr_assert(try_open(URGENT_LAB, NULL));
+    uint64_t start = now();
+    type(rows[i].line);
+    char *saved = work();
+    check_row(i, try_open(URGENT_LAB, saved));
+    free(saved);
+    settle();
+    cr_expect_eq(now() - start, rows[i].seconds * SECOND, "%s", rows[i].line);
+    assert_has(frame(), "\"hasWork\":true");
+  }
+  run("Suspend-ClusterNode N2");
+  cr_expect_gt(settle(), 100 * SECOND);
+}
+
+Test(browser, undo_takes_back_a_whole_dialog_and_passes_over_a_refusal) {
+  uint64_t start = digest();
+  type("Stop-VM A -TurnOff");
+  assert_has(run("undo"), "Undone: Stop-VM A -TurnOff\\n");
+  run("Suspend-ClusterNode N2");
+  browser_run_next(page, 7, "Suspend-ClusterNode N3");
+  assert_has(run("Resume-ClusterNode N1"), "\"refused\"");
+  assert_has(run("undo"), "Undone: Suspend-ClusterNode N2");
+  cr_assert_eq(digest(), start);
+
+  assert_has(run("Stop-ClusterGroup Nothing"), "\"refused\""); /* it breaks a limit all the same */
+  run("undo");
+  cr_assert_null(strstr(frame(), "\"kind\":\"limit\",\"met\":false"));
+}
+
+static void restart(void) {
+  char *saved = work();
+  open_lab();
+  browser_count_earlier_help(page, saved, false);
+  free(saved);
+}
+
+Test(browser, help_counts_until_the_lab_is_first_solved) {
+  run("hint");
+  restart();
+  assert_has(frame(), "\"hints\":[]");
+  restart();
+  assert_has(submission(), "hints: 1\nsolution shown: no\n");
+  type(DRAIN);
+  run("hint");
+  run("hint");
+  run("undo");
+  run("solution");
+  assert_has(submission(), "hints: 1\nsolution shown: no\n");
+  restart();
+  run("solution");
+  assert_has(submission(), "hints: 1\nsolution shown: no\n");
+
+  open_lab();
+  run("solution");
+  restart();
+  type(DRAIN);
+  assert_has(submission(), "hints: 0\nsolution shown: yes\n");
 }
 
 Test(browser, undo_goes_back_past_checkpoints_with_the_checks) {

@@ -30,7 +30,7 @@ static void read_as_work(const char *body) {
   struct text work = {0};
   browser_close(open_with(body));
   bool recurs = strstr(body, "every=") != NULL || strstr(body, "mean=") != NULL;
-  for (int format = 1; !recurs && format <= 3; format++) {
+  for (int format = 1; !recurs && format <= 4; format++) {
     text_clear(&work);
     text_format(&work, "wsfcsim work %d %llx\n%s", format,
                 (unsigned long long)digest_text(DIGEST_START, body), body);
@@ -39,6 +39,8 @@ static void read_as_work(const char *body) {
     struct browser *browser = open_with(NULL);
     (void)browser_submission_of(browser, text_get(&work), true, "Ann", &submission);
     assert(submission.used > 0);
+    browser_count_earlier_help(browser, text_get(&work), false);
+    (void)browser_submission_without_lab("small", text_get(&work), false, "Ann", &submission);
     browser_close(browser);
     text_free(&submission);
   }

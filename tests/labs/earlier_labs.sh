@@ -84,7 +84,8 @@ expect 1 'changed +other version' "$next" lab grade edited.txt
 use_state finished
 expect 0 '^3 of 3 labs solved' "$next" lab list
 expect 0 '^ +solved +removed ' "$next" lab list
-expect 0 '^3 of 3 labs solved' "$wsfcsim" lab list --labs "$own"
+# A trainer's lab with other checks may be that of another course.
+expect 0 '^2 of 3 labs solved.*changed.scn$' "$wsfcsim" lab list --labs "$own"
 use_state unfinished
 expect 0 '' "$next" lab list
 cp out list

@@ -112,6 +112,50 @@ Suspend-ClusterNode A
 submit class/late/formula.txt trainee="=1+1"' lab start own/pause-A.scn
 expect 0 '' rm A_cluster.log B_cluster.log
 
+# Help counts if it was seen before the lab was first solved, also in an earlier attempt or shell.
+WSFCSIM_STATE=$work/help
+expect 0 '' typed 'Suspend-ClusterNode B' lab start own/pause-A.scn
+expect 0 '' typed 'hint' lab start own/pause-A.scn
+expect 0 'repeated; 0 of 1' typed 'continue' lab start own/pause-A.scn
+expect 0 '' typed 'Suspend-ClusterNode A
+solution
+submit helped.txt' lab start own/pause-A.scn
+expect 0 '' typed 'solution
+Suspend-ClusterNode A
+submit later.txt' lab start own/pause-A.scn
+expect 0 '' "$wsfcsim" lab submit --labs own --out all.txt
+for file in helped.txt later.txt all.txt; do
+  expect 0 ' solved +1 of 1 +1 +no' "$wsfcsim" lab grade $file --labs own
+done
+expect 0 '' typed solution lab start own/pause-B.scn --trainee Ann
+for trainee in Ann:shown Bob:no; do
+  expect 0 '' typed 'Suspend-ClusterNode B
+submit named.txt' lab start own/pause-B.scn --trainee "${trainee%:*}"
+  expect 0 " solved +1 of 1 +0 +${trainee#*:}" "$wsfcsim" lab grade named.txt --labs own
+done
+# Another course has a lab of the same name.
+mkdir week2 && cp -R own/shared week2 && sed 's/Paused/Down/' own/pause-A.scn >week2/pause-A.scn
+expect 0 '^0 of 1 labs solved' "$wsfcsim" lab list --labs week2
+expect 0 '' typed 'Stop-ClusterNode A' lab start week2/pause-A.scn
+expect 0 '^1 of 1 labs solved' "$wsfcsim" lab list --labs week2
+expect 0 '^2 of 2 labs solved' "$wsfcsim" lab list --labs own
+expect 0 '' "$wsfcsim" lab submit --labs own --out all.txt
+expect 0 '^2 submissions: 2 solved' "$wsfcsim" lab grade all.txt --labs own
+unset WSFCSIM_STATE
+expect 0 '' typed 'lab own/pause-A.scn
+solution
+lab own/pause-A.scn
+Suspend-ClusterNode A
+submit piped.txt' shell
+expect 0 ' solved +1 of 1 +0 +shown' "$wsfcsim" lab grade piped.txt --labs own
+
+# A migration that has only begun ends in the submission, but not in the work that is continued.
+expect 0 '' typed 'Move-ClusterVirtualMachineRole SQL01 -Node HV03 -Wait 0
+submit begun.txt' lab start first-live-migration
+expect 0 ' solved ' "$wsfcsim" lab grade begun.txt
+expect 0 '^SQL01 +HV01 ' typed 'continue
+Get-ClusterGroup SQL01' lab start first-live-migration
+
 # --- the class ---
 good=class/late/formula.txt
 sed "s/^trainee: .*/trainee: <b>\"$(printf '\033')[2J;=2/; /Suspend/d" $good >class/markup.txt

@@ -1,146 +1,8 @@
 /* sim/server without sockets, and with a wall clock that only the test moves. */
 #include "model/state/status.h"
-#include "sim/remote/caller_side.h"
-#include "sim/requests/world.h"
 #include "sim/scenario/default_cluster.h"
-#include "sim/server/journal_replay.h"
-#include "sim/server/server_state.h"
 #include "sim/server/shared_submission.h"
-#include "tests/support/small_limits.h"
-#include <criterion/criterion.h>
-#include <stdio.h>
-#include <string.h>
-
-#define SECOND UINT64_C(1000000)
-
-static struct server *server;
-static uint64_t wall;
-static struct text journal;
-
-struct client {
-  struct server_client *own;
-  struct server_receiver receiver;
-  bool answered, ok;
-  char text[8192]; /* the output or the error of a line */
-  struct remote_function function;
-  union remote_value values[REMOTE_ARGUMENTS_MAX];
-  struct remote_outcome outcome;
-};
-
-static struct client clients[6], *const a = &clients[0], *const b = &clients[1],
-                                        *const c = &clients[2];
-
-static uint64_t wall_time(void *context) {
-  (void)context;
-  return wall;
-}
-
-static bool keep(void *context, const struct journal_line *line) {
-  (void)context;
-  text_format(&journal, "%s\n", line->json);
-  return true;
-}
-
-static uint32_t to_server(void *context, const void *handle) {
-  (void)context;
-  return remote_handle_number(handle);
-}
-
-static void *from_server(void *context, uint32_t number) {
-  (void)context;
-  return remote_handle_of(number);
-}
-
-static const struct caller_handles same_handles = {NULL, to_server, from_server, NULL};
-
-static void on_answer(void *context, const struct remote_answer *answer) {
-  struct client *client = context;
-  client->answered = true;
-  client->ok = answer->line.ok;
-  client->outcome.status = answer->status;
-  snprintf(client->text, sizeof client->text, "%s",
-           client->ok ? text_get(&answer->line.output) : answer->line.error);
-}
-
-static void on_call_answer(void *context, const struct text *frame) {
-  struct client *client = context;
-  struct frame_reader reader =
-      frame_reader_of(frame->bytes + FRAME_HEADER_SIZE, frame->used - FRAME_HEADER_SIZE);
-  client->answered = true;
-  client->outcome = remote_outcome_get(&reader);
-  caller_get_outputs(&reader, &client->function, client->values, &same_handles);
-  cr_assert(frame_is_consumed(&reader));
-}
-
-static const char *lab_name; /* of the scenario that begin() gets */
-
-static void begin(const char *scenario, const char *clock) {
-  struct server_options options = {.scenario = scenario,
-                                   .lab = lab_name,
-                                   .limits = &small_limits,
-                                   .wall_time = wall_time,
-                                   .journal = keep};
-  struct remote_answer answer;
-  cr_assert(server_clock_parse(clock, &options.clock));
-  server = server_open(&options, &answer);
-  cr_assert_not_null(server, "%s", answer.line.error);
-  remote_answer_free(&answer);
-  for (uint8_t i = 0; i < 6; i++)
-    clients[i] = (struct client){
-        .own = server_client_open(server, (uint8_t[REMOTE_CLIENT_ID_SIZE]){i}),
-        .receiver = {
-            .context = &clients[i], .on_answer = on_answer, .on_call_answer = on_call_answer}};
-}
-
-/* One bit for each check that is met. */
-static unsigned checks_met(struct server *of) {
-  struct lab_grade grade =
-      server_lab(of) != NULL ? lab_attempt_grade(server_lab(of)) : (struct lab_grade){0};
-  unsigned bits = 0;
-  for (size_t i = 0; i < grade.count; i++)
-    bits |= (unsigned)grade.checks[i].met << i;
-  return bits;
-}
-
-/* Every test ends with a replay of its journal, which must give the same digest and grade. */
-static void end(void) {
-  server_finish(server);
-  cr_assert_null(server_failure(server), "%s", server_failure(server));
-  uint64_t digest = world_digest(server_world(server));
-  unsigned met = checks_met(server);
-  for (size_t i = 0; i < 6; i++)
-    server_client_close(server, clients[i].own);
-  server_close(server);
-#ifdef WSFCSIM_JANSSON
-  struct journal_replay replay = {.limits = &small_limits};
-  for (const char *at = journal.bytes; *at != '\0'; at += strcspn(at, "\n") + 1)
-    cr_assert(journal_replay_line(&replay, at, strcspn(at, "\n")), "%s\n%s", replay.error, at);
-  cr_assert_eq(world_digest(server_world(replay.server)), digest, "%s", journal.bytes);
-  cr_assert_eq(checks_met(replay.server), met, "%s", journal.bytes);
-  journal_replay_free(&replay);
-#endif
-  (void)digest;
-  (void)met;
-  text_free(&journal);
-}
-
-static void send_line(struct client *client, const char *text) {
-  client->answered = false;
-  server_request(server, client->own, REQUEST_LINE, 0, text, &client->receiver);
-}
-
-static void pass(uint64_t duration) {
-  wall += duration;
-  (void)server_run(server);
-}
-
-static const char *line(struct client *client, const char *text) {
-  send_line(client, text);
-  for (int i = 0; i < 100 && !client->answered; i++)
-    pass(i == 0 ? 0 : 50000);
-  cr_assert(client->answered, "%s", text);
-  return client->text;
-}
+#include "tests/serve/server_with_clients.h"
 
 static uint64_t call_with(struct client *client, enum remote_function_id id,
                           const union remote_value *values, size_t size) {
@@ -165,10 +27,6 @@ static uint64_t call_with(struct client *client, enum remote_function_id id,
 #define CALL(client, name, ...)                                                                    \
   call_with(client, REMOTE_##name, (union remote_value[]){__VA_ARGS__},                            \
             sizeof((union remote_value[]){__VA_ARGS__}))
-
-static uint64_t now(void) {
-  return world_now(server_world(server));
-}
 
 struct watcher {
   uint64_t cluster, port;
@@ -479,11 +337,6 @@ Test(server, races_of_six_clients_are_reproduced_from_the_journal) {
 
 /* --- labs --- */
 
-#define TWO_NODES                                                                                  \
-  "host A memory=8GiB\nhost B memory=8GiB\nnetwork N bandwidth=1Gbit\n"                            \
-  "New-Cluster -Name C -Node A,B\nvm V on A memory=2GiB\nAdd-ClusterVirtualMachineRole -VMName "   \
-  "V\n"
-
 static const char lab_text[] =
     TWO_NODES "task \"Move V.\"\nhint \"Live.\"\nMove-ClusterVirtualMachineRole V B\n"
               "check group V OwnerNode B\ncheck never node B State Paused\n"
@@ -493,11 +346,6 @@ enum { MOVED = 1, NEVER_PAUSED = 2, NOT_FORBIDDEN = 4, UNTOUCHED = NEVER_PAUSED 
 static void begin_lab(const char *clock) {
   lab_name = "move";
   begin(lab_text, clock);
-}
-
-static const char *ask(struct client *client, enum remote_request kind, const char *text) {
-  server_request(server, client->own, kind, 0, text, &client->receiver);
-  return client->text;
 }
 
 static void pause_b_by_call(struct client *client) {
@@ -692,6 +540,27 @@ Test(server, a_submission_repeats_calls_overlapping_waits_and_snapshots) {
   }
 }
 
+Test(server, a_submission_ends_when_the_cluster_has_settled) {
+  begin_lab("paused");
+  send_line(a, "Move-ClusterVirtualMachineRole V B");
+  uint64_t before = now();
+  (void)ask(b, REQUEST_SUBMIT, "Ada");
+  cr_expect_eq(now(), before);
+  server_abandon(server, &a->receiver);
+  end();
+  expect_verdict(b->text, LAB_SOLVED, "");
+}
+
+Test(server, a_lab_that_is_started_again_keeps_its_help) {
+  char request[sizeof lab_text + 8];
+  snprintf(request, sizeof request, "move\n%s", lab_text);
+  begin_lab("virtual");
+  (void)line(a, "hint");
+  (void)ask(a, REQUEST_LAB, request);
+  cr_expect_not_null(strstr(ask(a, REQUEST_SUBMIT, "Ada"), "hints: 1\n"), "%s", a->text);
+  end();
+}
+
 Test(server, a_saved_scenario_ends_with_the_same_digest_or_is_refused) {
   char saved[sizeof a->text];
   begin(TWO_NODES, "real");
@@ -717,56 +586,5 @@ Test(server, a_saved_scenario_ends_with_the_same_digest_or_is_refused) {
   (void)line(b, "Add-ClusterGroup G"); /* between the two moves */
   pass(120 * SECOND);
   cr_expect_not_null(strstr(ask(c, REQUEST_SAVE, ""), "overlapped"), "%s", c->text);
-  end();
-}
-
-/* --- clocks for a person who looks on --- */
-
-Test(server, the_watch_clock_runs_only_while_something_happens) {
-  begin(TWO_NODES "Move-ClusterVirtualMachineRole V B -Wait 0\n", "watch:10x");
-  uint64_t began = now();
-  pass(5 * SECOND);
-  cr_expect_eq(now(), began); /* nobody has acted yet */
-  (void)line(a, "Add-ClusterGroup G");
-  pass(0);
-  pass(SECOND / 10);
-  cr_expect_eq(now(), began + SECOND);
-  send_line(a, "advance 1h");
-  pass(SECOND / 10);
-  cr_expect_eq(now(), began + 2 * SECOND); /* the move is shown, and the rest is skipped */
-  pass(6 * SECOND);
-  cr_expect(a->answered && now() == began + 3601 * SECOND);
-  pass(60 * SECOND);
-  cr_expect_eq(now(), began + 3601 * SECOND);
-  end();
-}
-
-Test(server, the_watch_clock_runs_while_a_goal_counts) {
-  lab_name = "rest";
-  begin(TWO_NODES "task \"Pause B.\"\ncheck for 10min node B State Paused\n", "watch:10x");
-  (void)line(a, "Suspend-ClusterNode B");
-  uint64_t began = now();
-  pass(0);
-  pass(60 * SECOND);
-  pass(60 * SECOND);
-  cr_expect_eq(now(), began + 600 * SECOND);
-  cr_expect_not_null(strstr(line(a, "grade"), "lab solved"));
-  end();
-}
-
-Test(server, a_paused_clock_holds_a_command_and_goes_on_by_steps) {
-  begin(TWO_NODES, "paused");
-  uint64_t began = now(), steps = 0;
-  send_line(a, "Move-ClusterVirtualMachineRole V B");
-  pass(600 * SECOND);
-  cr_expect(!a->answered && now() == began);
-  server_request(server, b->own, REQUEST_LINE, REQUEST_JUMPS, "advance 1s", &b->receiver);
-  pass(0);
-  cr_expect(b->answered && !a->answered && now() == began + SECOND);
-  for (uint64_t before = now(); !a->answered && steps < 100; steps++, before = now()) {
-    (void)ask(b, REQUEST_STEP, "");
-    cr_expect_leq(now() - before, SECOND);
-  }
-  cr_expect(a->answered && steps > 3);
   end();
 }

@@ -50,6 +50,11 @@ EXPORT(run) enum page_outcome engine_run(uint32_t ticket, const char *line) {
   return outcome(true);
 }
 
+EXPORT(runNext) enum page_outcome engine_run_next_line(uint32_t ticket, const char *line) {
+  browser_run_next(browser, ticket, line);
+  return outcome(true);
+}
+
 EXPORT(type) enum page_outcome engine_type(uint32_t ticket, const char *text) {
   browser_type(browser, ticket, text);
   return outcome(true);
@@ -111,6 +116,19 @@ EXPORT(submission) enum page_outcome engine_submission(const char *trainee) {
 EXPORT(submissionOf)
 enum page_outcome engine_submission_of(const char *work, int solved, const char *trainee) {
   return outcome(browser_submission_of(browser, work, solved != 0, trainee, page_new_result()));
+}
+
+/* It needs no load. */
+EXPORT(submissionWithoutLab)
+enum page_outcome engine_submission_without_lab(const char *lab, const char *work, int solved,
+                                                const char *trainee) {
+  return outcome(
+      browser_submission_without_lab(lab, work, solved != 0, trainee, page_new_result()));
+}
+
+EXPORT(countEarlierHelp) enum page_outcome engine_count_earlier_help(const char *work, int solved) {
+  browser_count_earlier_help(browser, work, solved != 0);
+  return outcome(true);
 }
 
 EXPORT(work) enum page_outcome engine_work(void) {

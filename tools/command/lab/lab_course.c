@@ -57,7 +57,7 @@ size_t lab_course_find_version(const struct lab_course *course, const char *name
 
 /* --- the built-in course --- */
 
-static bool is_built_in(const struct lab *lab) {
+bool lab_is_built_in(const struct lab *lab) {
   return strcmp(lab->path, lab->name) == 0;
 }
 
@@ -84,7 +84,7 @@ struct lab *lab_course_open_version(struct lab *lab, uint64_t digest) {
   struct lab_course earlier = {0};
   if (lab->digest == digest)
     return lab_share(lab);
-  if (is_built_in(lab))
+  if (lab_is_built_in(lab))
     (void)lab_course_add_earlier(&earlier, error);
   size_t i = lab_course_find_version(&earlier, lab->name, digest);
   struct lab *found = i < earlier.count ? lab_share(earlier.labs[i]) : NULL;
@@ -235,7 +235,7 @@ bool lab_course_add_around(struct lab_course *course, const struct lab *lab,
                            char error[LAB_ERROR_SIZE]) {
   char folder[FILE_PATH_SIZE];
   int length = (int)(path_base_name(lab->path) - lab->path);
-  if (is_built_in(lab))
+  if (lab_is_built_in(lab))
     return lab_course_add_built_in(course, error);
   snprintf(folder, sizeof folder, "%.*s", length, lab->path);
   return add_folder(course, length > 0 ? folder : ".", error);

@@ -46,6 +46,8 @@ size_t lab_course_find(const struct lab_course *course, const char *name);
 /* Returns the index of the first lab with this digest, or the count. `name` may be NULL for any. */
 size_t lab_course_find_version(const struct lab_course *course, const char *name, uint64_t digest);
 
+bool lab_is_built_in(const struct lab *lab);
+
 /* Opens the lab that a user means: a file, or the name or number of a built-in lab. A name that has
  * left the course means the last version that had it. */
 struct lab *lab_course_open(const char *wanted, char error[LAB_ERROR_SIZE]);

@@ -17,11 +17,11 @@ struct collection {
 };
 
 /* A solved lab is handed in with the attempt that solved it, and not with a later one. */
-static void collect(struct collection *collection, const char *name) {
+static void collect(struct collection *collection, const char *name, const struct lab *lab) {
   for (enum lab_progress progress = LAB_IS_SOLVED; progress != LAB_IS_NEW; progress--) {
     char error[LAB_ERROR_SIZE];
     size_t size = 0;
-    char *bytes = lab_progress_file(name, progress, &size, error);
+    char *bytes = lab_progress_file(name, lab, progress, &size, error);
     if (error[0] != '\0')
       print_format(stderr, "wsfcsim: the %s attempt at %s is left out: %s\n",
                    progress == LAB_IS_SOLVED ? "solving" : "unfinished", name, error);
@@ -48,12 +48,12 @@ static int collect_all(struct collection *collection, const struct lab_options *
   int result = lab_options_course(options, &course);
   for (size_t i = 0; result == EXIT_AS_EXPECTED && i < course.count; i++)
     if (lab_course_find(&course, course.labs[i]->name) == i)
-      collect(collection, course.labs[i]->name);
+      collect(collection, course.labs[i]->name, course.labs[i]);
   if (options->labs.items.used == 0)
     lab_progress_names(&names);
   for (const char *name = NULL; (name = string_list_next(&names, name)) != NULL;)
     if (lab_course_find(&course, name) == course.count)
-      collect(collection, name);
+      collect(collection, name, NULL);
   collection->labs.failed = collection->labs.failed || names.items.failed;
   string_list_free(&names);
   lab_course_free(&course);

@@ -41,14 +41,31 @@ static bool standing_of(const struct shell *shell, struct remote_standing *stand
   return true;
 }
 
-static bool write_work(struct shell *shell, const char *trainee, struct text *text,
-                       char error[LAB_ERROR_SIZE]) {
+static bool write_attempt(struct shell *shell, const char *trainee, struct text *text,
+                          char error[LAB_ERROR_SIZE]) {
   if (shell->session != NULL)
     return lab_session_submit(shell->lab, trainee, text, error);
   struct session_answer answer = shell_ask_server(shell, REQUEST_SUBMIT, 0, trainee);
   text_add(text, answer.output);
   snprintf(error, LAB_ERROR_SIZE, "%s", answer.ok ? "" : answer.error);
   return answer.ok;
+}
+
+/* The submission also states the help of earlier attempts, which a server may not have seen. */
+static bool write_work(struct shell *shell, const char *trainee, bool solved, struct text *text,
+                       char error[LAB_ERROR_SIZE]) {
+  struct text attempt = {0};
+  struct submission parsed = {.count = 0};
+  bool ok = write_attempt(shell, trainee, &attempt, error) &&
+            submission_parse(text_get(&attempt), attempt.used, &parsed, error);
+  if (ok) {
+    struct counted_help counted =
+        help_list_join(&shell->help, parsed.digest, (struct counted_help){parsed.help, solved});
+    submission_restate_help(text_get(&attempt), attempt.used, counted.help, text);
+  }
+  submission_free(&parsed);
+  text_free(&attempt);
+  return ok;
 }
 
 /* With --json, each line is an answer of its own. Unless `ok`, the last one is an error. */
@@ -72,11 +89,15 @@ static bool say_lines(struct shell *shell, bool ok, const char *command, const c
 
 /* --- progress --- */
 
+static bool keeps_progress(const struct shell *shell) {
+  return serves_trainee(shell) || state_folder_is_named();
+}
+
 static void record(struct shell *shell, const char *name, enum lab_progress progress,
                    const struct text *submission) {
   char error[OUTPUT_ERROR_SIZE];
-  if ((!serves_trainee(shell) && !state_folder_is_named()) ||
-      lab_progress_keep(name, progress, submission, error) || shell->progress_lost)
+  if (!keeps_progress(shell) || lab_progress_keep(name, progress, submission, error) ||
+      shell->progress_lost)
     return;
   shell->progress_lost = true;
   (void)fflush(stdout);
@@ -89,7 +110,7 @@ static void keep_progress(struct shell *shell) {
   struct remote_standing standing;
   if (!standing_of(shell, &standing))
     return;
-  if (!write_work(shell, lab_trainee_name(shell->trainee, name), &work, error))
+  if (!write_work(shell, lab_trainee_name(shell->trainee, name), standing.solved, &work, error))
     text_clear(&work);
   record(shell, standing.name, standing.solved ? LAB_IS_SOLVED : LAB_IS_STARTED, &work);
   text_free(&work);
@@ -103,6 +124,7 @@ void shell_leave_lab(struct shell *shell) {
   lab_session_end(shell->lab);
   lab_free(shell->started_lab);
   submission_free(&shell->earlier);
+  help_list_free(&shell->help);
   shell->lab = NULL;
   shell->started_lab = NULL;
 }
@@ -130,6 +152,8 @@ static bool introduce(struct shell *shell, const struct lab *lab) {
 static bool note_start(struct shell *shell, struct lab *lab) {
   lab_free(shell->started_lab);
   shell->started_lab = lab_share(lab);
+  if (keeps_progress(shell))
+    (void)help_list_join(&shell->help, lab->digest, lab_progress_help(lab, shell->trainee));
   record(shell, lab->name, LAB_IS_STARTED, &(struct text){0});
   return introduce(shell, lab);
 }
@@ -305,8 +329,12 @@ static bool answer(struct shell *shell, const char *word, bool as_expected) {
   return ok;
 }
 
+/* Help is kept at once, because the terminal may be closed without a word. */
 bool shell_lab_text(struct shell *shell, const struct words *words) {
-  return answer(shell, words->word[0].text, true);
+  bool ok = answer(shell, words->word[0].text, true);
+  if (shell->started_lab != NULL && !words_is(words, 0, "task"))
+    keep_progress(shell);
+  return ok;
 }
 
 bool shell_grade(struct shell *shell, const struct words *words) {
@@ -325,7 +353,7 @@ static bool submit(struct shell *shell, const struct remote_standing *standing, 
   struct text text = {0};
   lab_submission_path(standing->name, trainee, own_path);
   path = path != NULL ? path : own_path;
-  bool ok = write_work(shell, trainee, &text, error) &&
+  bool ok = write_work(shell, trainee, standing->solved, &text, error) &&
             output_write(path, &submission_output, &text, error);
   text_free(&text);
   if (!ok)

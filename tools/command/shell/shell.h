@@ -29,6 +29,7 @@ struct shell {
   size_t lab_setup_count;        /* the lines of the transcript that came before the trainee's */
   struct lab *started_lab;       /* the last one that this shell started, here or on a server */
   struct submission earlier;     /* the unfinished work that was kept when `lab` started */
+  struct help_list help;         /* in the labs that this shell has started */
   bool in_course;                /* `wsfcsim lab start` opened the shell */
   bool progress_lost;            /* the user has been told so */
   const char *trainee;           /* NULL: the user name */
