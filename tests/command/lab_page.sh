@@ -58,6 +58,7 @@ expect 0 '^Wrote course.html: [0-9]+ labs and 7 sandboxes' page --out course.htm
 cp out message
 expect 1 '' grep warning message
 expect 0 "^$(xargs <"$root/scenarios/labs/course.txt") sandbox watch-a-migration four-nodes two-sites spaces-direct bare-hosts sixteen-hosts\$" sources course.html name
+expect 0 ' labs and 7 sandboxes' page class/move.scn "$root/scenarios/labs" --out both.html
 
 # A trainer's folder, with files from Windows.
 printf 'zz-first\r\nmove\r\n' >class/course.txt

@@ -52,7 +52,8 @@ static void replay_for_page(struct lab *lab, bool is_earlier, const struct submi
 }
 
 static struct lab_course known_labs[LAB_SOURCES];
-static struct class_rows rows = {.labs = known_labs, .replay = replay_for_page};
+static struct class_rows rows = {
+    .labs = known_labs, .labs_were_dropped = true, .replay = replay_for_page};
 static char error[LAB_ERROR_SIZE];
 
 static const char *path_of(size_t file) {
@@ -80,12 +81,26 @@ EXPORT(readLab) enum page_outcome grader_read_lab(size_t file) {
   struct text *name = page_new_result();
   if (!lab_course_add_if_lab(&found, path_of(file), error))
     class_rows_add_damaged(&rows, path_of(file), error);
-  else if (found.count > 0 && found.labs[0]->checks.count == 0) /* it would hide the real lab */
+  else if (found.count > 0 && found.labs[0]->checks.count == 0)
     class_rows_add_damaged(
         &rows, path_of(file),
         "this is a saved session or a lab without checks; expected a submission");
   else if (found.count > 0 &&
            lab_course_add(&known_labs[OWN_LABS], lab_share(found.labs[0]), error))
+    text_add(name, path_of(file));
+  lab_course_free(&found);
+  return page_outcome(true);
+}
+
+/* The same for a file that a later one has replaced.  Its errors no longer matter. */
+EXPORT(readReplacedLab) enum page_outcome grader_read_replaced_lab(size_t file) {
+  struct lab_course found = {0};
+  struct lab_course *own = &known_labs[OWN_LABS];
+  struct text *name = page_new_result();
+  if (lab_course_add_if_lab(&found, path_of(file), error) && found.count > 0 &&
+      found.labs[0]->checks.count > 0 &&
+      lab_course_find_version(own, found.labs[0]->name, found.labs[0]->digest) == own->count &&
+      lab_course_add(own, lab_share(found.labs[0]), error))
     text_add(name, path_of(file));
   lab_course_free(&found);
   return page_outcome(true);

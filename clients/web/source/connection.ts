@@ -9,6 +9,8 @@ export interface Source {
   text: string;
   /** Hexadecimal, as in the saved work. Rewording a lab does not change it. */
   digest: string;
+  /** A lab of the built-in course, also if it was read from its file. */
+  builtIn?: true;
   /** A released version of a lab that is no longer in the course. It is offered for unfinished work only. */
   earlier?: true;
   module?: string;
@@ -23,8 +25,8 @@ export interface Contents {
   version: string;
   /** True if `wsfcsim serve` sent the page. */
   server: boolean;
-  /** True if `wsfcsim lab page --exam` wrote it. */
-  exam?: boolean;
+  /** If `wsfcsim lab page --exam` wrote it: a name that other examinations do not have. */
+  exam?: string;
   /** The title that a trainer has given the course. */
   title?: string;
   /** The labs in the order of the course, then the scenarios. The first scenario is the sandbox. */
@@ -67,7 +69,9 @@ export interface Frame extends Snapshot {
 
 /** Saved work in a lab. */
 export interface Attempt {
-  source: Source;
+  lab: string;
+  /** With the work's version of the lab, a submission also states the result of unsolved work. */
+  source?: Source;
   work: string;
   /** Whether it solved the lab when it was saved. */
   solved: boolean;
@@ -77,17 +81,18 @@ export interface Attempt {
 export interface Connection {
   /**
    * Replaces the cluster. `work` is an earlier result of `work()` for the same source, and `clock` is how
-   * time goes on from there. A server takes neither. Resolves to a message for the trainee if another
+   * time goes on from there. The help in `earlier` counts too. A server takes none of them. Resolves to a message for the trainee if another
    * version saved the work, and else to an empty text.
    */
-  load(source: Source, work?: string, clock?: Clock): Promise<string>;
+  load(source: Source, work?: string, clock?: Clock, earlier?: Attempt): Promise<string>;
   /** The state between two instants. The page asks again after each answer. */
   frame(query: Query): Promise<Frame>;
   /**
    * Runs a single command, or `hint`, `grade`, `solution`, `undo` or `help`, and resolves when it has ended.
    * A command that still waits is interrupted first. `advance` and `await` do not follow the clock.
+   * With `isNext`, `undo` takes the command back with the one before, except on a server.
    */
-  run(line: string): Promise<Answer>;
+  run(line: string, isNext?: boolean): Promise<Answer>;
   /**
    * The same for typed PowerShell. While it runs, `onOutput` gets its output; the answer has the rest.
    * A server has neither this nor `isIncomplete`: its console takes single commands.

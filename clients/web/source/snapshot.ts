@@ -299,6 +299,8 @@ export interface LabState {
   tasks: string[];
   checks: Check[];
   solved: boolean;
+  /** A command has changed something, or tried to. */
+  hasWork: boolean;
   /** Those that were asked for. */
   hints: string[];
   hintsLeft: number;

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { assertTidy } from './appearance';
-import { folder, LabPage, visit, writePage } from './lab_page';
+import { folder, type LabPage, visit, writePage } from './lab_page';
 
 const MARKUP = '</script><img src=x onerror=alert(1)><!--';
 const LONG = 'W'.repeat(60);
@@ -124,8 +124,7 @@ void test('a reload keeps the work if storage has only an earlier state of it', 
     await lab.loaded();
     await lab.node('NODE2').getByText('Paused', { exact: true }).waitFor();
 
-    const secondTab = new LabPage(await lab.page.context().newPage());
-    await secondTab.page.goto(hostile);
+    const secondTab = await lab.newTab(hostile);
     await secondTab.node('NODE2').getByText('Paused', { exact: true }).waitFor();
   }));
 

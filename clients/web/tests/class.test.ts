@@ -1,6 +1,5 @@
 // What a class needs: one file for all labs, the trainer's table, links, examinations, and two tabs.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
@@ -8,7 +7,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { unzipSync } from 'node:zlib';
 import type { Contents } from '../source/connection';
 import { assertAccessible, assertTidy } from './appearance';
-import { folder, LabPage, setting, visit, writePage } from './lab_page';
+import { folder, gradesOf, type LabPage, setting, visit, writePage } from './lab_page';
 import { clusterButton, LOW, OpenDialog, openDialog } from './open_dialog';
 
 const own = join(folder, 'own');
@@ -22,21 +21,12 @@ hint "Suspend it."\nSuspend-ClusterNode ${node}\ncheck node ${node} State Paused
 const course = writePage('own.html', own);
 const builtIn = writePage('labs.html');
 
-/** The exit code is 1 if a lab is not solved. */
 function grade(...words: string[]): string {
-  const options = { encoding: 'utf8', cwd: folder } as const;
-  return spawnSync(setting('WSFCSIM'), ['lab', 'grade', '--labs', own, ...words], options).stdout;
+  return gradesOf('--labs', own, ...words);
 }
 
 function classTable(...files: string[]): string {
   return grade('--by-trainee', ...files).replaceAll('"', '');
-}
-
-async function newTab(lab: LabPage, url: string): Promise<LabPage> {
-  const tab = new LabPage(await lab.page.context().newPage());
-  await tab.page.goto(url);
-  await tab.loaded();
-  return tab;
 }
 
 async function solve(lab: LabPage, node: string): Promise<void> {
@@ -135,49 +125,21 @@ void test('a link opens one lab, and the address follows the trainee', () =>
 void test('labs that are solved in two tabs both stay solved', () =>
   visit(`${course}#lab=pause-A`, {}, async (first) => {
     await first.loaded();
-    const second = await newTab(first, `${course}#lab=pause-B`);
+    const second = await first.newTab(`${course}#lab=pause-B`);
     await solve(first, 'A');
     const hasSolved = (name: string): boolean =>
-      Object.entries(localStorage).some(
-        ([key, value]) => key.includes('solved') && String(value).includes(name),
-      );
+      Object.keys(localStorage).some((key) => key.startsWith(`wsfcsim:solving:lab:${name}:`));
     await second.page.waitForFunction(hasSolved, 'pause-A');
     await solve(second, 'B');
-    await second.page.waitForFunction(hasSolved, 'pause-B');
-    assert.ok(await second.page.evaluate(hasSolved, 'pause-A'));
-  }));
-
-void test('a second tab warns, and does not replace the solving attempt', () =>
-  visit(`${course}#lab=pause-A`, {}, async (first) => {
-    await first.loaded();
-    const second = await newTab(first, `${course}#lab=pause-A`);
-    for (const tab of [first, second]) await tab.page.getByText('Another tab has this open too').waitFor();
-    await solve(first, 'A');
-    // The browser passes stored values on to other tabs with a delay.
-    await second.page.waitForFunction(() =>
-      Object.entries(localStorage).some(
-        ([key, value]) => key.startsWith('wsfcsim:work:') && String(value).includes('Suspend'),
-      ),
-    );
-    await second.run('Suspend-ClusterNode B');
-    await second.page.getByText('This lab is solved in another tab').waitFor();
-    await assertTidy(second.page);
-    await first.page.goto('about:blank');
-    await second.page.goto('about:blank');
-
-    const third = await newTab(first, `${course}#lab=pause-A`);
-    await third.page.getByText('Lab solved').waitFor();
-    assert.match(classTable(await third.submit('Ann')), /^Ann,1,solved,/m);
-    await third.button('Course').click();
-    const aside = await third.download(() => third.button(/Download as a file/).click());
-    assert.match(readFileSync(aside, 'utf8'), /^>0 Suspend-ClusterNode B$/m);
+    await second.button('Course').click();
+    await second.page.getByText('2 of 2 solved').waitFor();
   }));
 
 void test('an examination shows the goals, checks nothing, and is graded by the trainer', () =>
   visit(`${course}#lab=pause-A`, {}, async (practice) => {
     await practice.loaded();
     await solve(practice, 'A');
-    const lab = await newTab(practice, `${writePage('own.html-exam.html', own, '--exam')}#lab=pause-A`);
+    const lab = await practice.newTab(`${writePage('own.html-exam.html', own, '--exam')}#lab=pause-A`);
     await lab.panel('Task').getByText('A never becomes Down').waitFor();
     assert.match(await lab.run('Get-ClusterNode A'), /A +Up/); // the work from the course is not here
     assert.equal(await lab.button(/^(Hint|Solution)/).count(), 0);

@@ -1,13 +1,12 @@
 // The page continues what earlier releases stored, also after their labs were reworded, changed, renamed or removed.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Contents } from '../source/connection';
 import { assertTidy } from './appearance';
-import { folder, type LabPage, setting, visit, writePage } from './lab_page';
+import { folder, gradesOf, type LabPage, setting, visit, writePage } from './lab_page';
 
 const VECTORS = join(setting('WSFCSIM_SOURCE'), 'tests/vectors/release-0.2.0/labs');
 const NOTICE = 'your work in another version of this lab';
@@ -36,7 +35,7 @@ function visitWith(
     const firstLoad = await lab.page.addInitScript(() => history.replaceState(null, '', '#'));
     await lab.page.reload();
     await firstLoad.dispose();
-    await lab.loaded();
+    await lab.arrive();
     await use(lab);
   });
 }
@@ -66,8 +65,11 @@ async function downloaded(lab: LabPage, button: string | RegExp): Promise<string
   return readFileSync(await lab.download(() => lab.button(button).click()), 'utf8');
 }
 
-function gradesOf(path: string): string {
-  return spawnSync(setting('WSFCSIM'), ['lab', 'grade', path], { encoding: 'utf8' }).stdout;
+/** Work in another version of a lab becomes a submission. */
+async function submitted(lab: LabPage, button: string | RegExp): Promise<string> {
+  await lab.button(button).click();
+  await lab.giveName('Ann');
+  return downloaded(lab, 'Download the submission');
 }
 
 void test('work of 0.2.0 in the built-in course continues', () =>
@@ -110,8 +112,8 @@ void test('work that the page of 0.11.0 stored continues, and its solving attemp
     await assertState(lab, 'NODE2', 'Paused');
     await lab.button('Course').click();
     assert.match(
-      await downloaded(lab, /^drain-before-a-reboot/),
-      /^wsfcsim work 2 .*^>Suspend-ClusterNode/ms,
+      await submitted(lab, /^drain-before-a-reboot/),
+      /^wsfcsim submission 1\n.*^program: 0\.11\.0\n.* {2}Suspend-ClusterNode/ms,
     );
   }));
 
@@ -154,9 +156,7 @@ void test('a lab that 0.2.0 solved is handed in with its last attempt of that re
     nextCourse,
     'browser.json',
     async (lab) => {
-      await lab.button('Restart').click();
-      await lab.page.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
-      await lab.loaded();
+      await lab.restart();
       await lab.run('Suspend-ClusterNode B');
       const file = readFileSync(await lab.submitAll('Ann'), 'utf8');
       assert.match(
@@ -172,9 +172,7 @@ void test('reworded and renamed labs continue, and other work is offered as a fi
     await lab.page.getByText('Pause the nodes A and B.').waitFor();
     await lab.panel('Console').getByText('advance 90s').waitFor();
     await assertState(lab, 'A', 'Paused');
-    await lab.button('Restart').click();
-    await lab.page.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
-    await lab.loaded();
+    await lab.restart();
     await lab.page.reload();
     await lab.loaded();
     await assertState(lab, 'A', 'Up'); // the work under the old key does not come back
@@ -184,15 +182,15 @@ void test('reworded and renamed labs continue, and other work is offered as a fi
 
     await lab.open(/The changed lab/);
     await assertState(lab, 'A', 'Up');
-    assert.match(await downloaded(lab, 'Download that work'), />Suspend-ClusterNode A/);
-    await lab.button('Close the message').click();
+    assert.match(await submitted(lab, 'Download that work'), / {2}Suspend-ClusterNode A/);
+    await lab.button('Close the message').first().click();
     await lab.page.reload();
     await lab.loaded();
     assert.ok(!(await lab.page.getByText(NOTICE).isVisible()));
 
     await lab.button('Course').click();
     assert.equal(await lab.button(/Download as a file/).count(), 4); // with two originals
-    assert.match(await downloaded(lab, /^removed/), />Suspend-ClusterNode A/);
+    assert.match(await submitted(lab, /^removed/), / {2}Suspend-ClusterNode A/);
   }));
 
 void test('work continues in the earlier version of a changed or removed lab', () =>
@@ -226,7 +224,25 @@ void test('work that does not replay stays available', () =>
       await lab.page.reload();
       await lab.loaded();
       await lab.button('Course').click();
-      assert.match(await downloaded(lab, /^reworded/), /\+Get-ClusterNode X/);
+      assert.match(await submitted(lab, /^reworded/), /^Get-ClusterNode X/m);
     },
     (json) => json.replace('+Get-ClusterNode A', '+Get-ClusterNode X'),
   ));
+
+void test('an examination of 0.11.0 continues, and no other one gets its work', () => {
+  const labs = ['first-live-migration', 'drain-before-a-reboot'].map((name) =>
+    join(setting('WSFCSIM_SOURCE'), `scenarios/labs/${name}.scn`),
+  );
+  const exam = writePage('exam.html', '--exam', ...labs);
+  return visitWith(exam, '../../release-0.11.0/labs/exam-browser.json', async (lab) => {
+    await assertState(lab, 'NODE1', 'Paused');
+    const grades = gradesOf(await lab.submitAll('Ann Lee'));
+    assert.match(grades, /^Ann Lee +first-live-migration +solved /m);
+    assert.match(grades, /^Ann Lee +drain-before-a-reboot +not solved /m);
+
+    writePage('exam.html', '--exam', labs[1] ?? '');
+    await lab.page.reload();
+    await lab.loaded();
+    await assertState(lab, 'NODE1', 'Up');
+  });
+});

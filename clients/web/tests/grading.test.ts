@@ -2,11 +2,13 @@
 // it receives a picture of the results.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 import { assertAccessible, assertTidy } from './appearance';
 import { folder, type LabPage, setting, visit, writePage } from './lab_page';
+import { takePicture } from './open_dialog';
+import { solve, writeLabs } from './own_labs';
 
 const course = writePage('labs.html');
 
@@ -121,6 +123,7 @@ void test("an examination is graded on the ordinary page, with the trainer's lab
     await lab.loaded();
     await drop(lab, files);
     await lab.page.getByRole('cell', { name: 'unknown lab' }).first().waitFor();
+    await lab.page.getByRole('cell', { name: "add the lab's file (.scn)" }).first().waitFor();
     const exam = released('0.2.0', '../move.scn', 'move.scn');
     await drop(lab, [own, part, exam]);
     await lab.page.getByText('Graded with your labs: move.scn, pause.scn').waitFor();
@@ -136,3 +139,71 @@ void test("an examination is graded on the ordinary page, with the trainer's lab
     assert.equal(await lab.page.locator('td.solved').count(), 2);
   });
 });
+
+async function assertSolved(lab: LabPage, count: number): Promise<void> {
+  await lab.page.getByText(/^Grading file/).waitFor({ state: 'detached' });
+  await lab.page
+    .locator('td.solved')
+    .nth(count - 1)
+    .waitFor();
+  assert.equal(await lab.page.locator('td.solved').count(), count);
+}
+
+void test('a dropped lab adds a version, and never takes one away', async () => {
+  const own = writeLabs('own', { lab1: 'A' });
+  const handedIn = join(folder, 'handed-in');
+  mkdirSync(handedIn);
+  for (const [url, line] of [
+    [`${course}#lab=first-live-migration`, 'Move-ClusterVirtualMachineRole SQL01 -Node HV03'],
+    [`${writePage('own.html', own)}#lab=lab1`, 'Suspend-ClusterNode A'],
+  ] as const)
+    await visit(url, {}, async (lab) => {
+      await lab.loaded();
+      await lab.setSpeed(600);
+      await lab.run(line);
+      await lab.submit('Ann', handedIn);
+      await lab.run('check within 1h');
+      await lab.download(() => lab.button('Save as scenario').click(), handedIn);
+    });
+  await visit(course, {}, async (lab) => {
+    await lab.loaded();
+    await drop(lab, ['own/lab1.scn']);
+    await drop(
+      lab,
+      readdirSync(handedIn).map((name) => `handed-in/${name}`),
+    );
+    await lab.page.getByText(/Graded with your labs: .*lab1.scn \(an earlier copy\)/).waitFor();
+    await assertSolved(lab, 2);
+    assert.equal(await lab.page.getByText('other version').count(), 0);
+  });
+});
+
+void test('a dropped folder is read, files count once, and names and titles stay in sight', () =>
+  visit(`${writePage('pause.html', writeLabs('pause', { lab1: 'A' }))}#lab=lab1`, {}, async (lab) => {
+    await lab.loaded();
+    await solve(lab, 'A');
+    const one = readFileSync(await lab.submit('Ann'), 'utf8');
+    mkdirSync(join(folder, 'room/late'), { recursive: true });
+    for (let number = 10; number < 34; number++) {
+      const labs = Array.from({ length: 20 }, (_, at) =>
+        one.replace('lab: lab1', `lab: gone${at}`).replace(/digest: .{4}/, 'digest: 0000'),
+      );
+      written(
+        `room/${number < 20 ? 'late/' : ''}${number}.txt`,
+        `wsfcsim course 1\ntrainee: T${number}\nlabs: 21\n\n${[one, ...labs].join('\n')}`,
+      );
+    }
+    await drop(lab, ['room']);
+    await assertAsCommandLine(lab, 'room', '--labs', 'pause');
+    await drop(lab, ['room', 'room/20.txt']);
+    await assertSolved(lab, 24);
+    await lab.button('Remove 24 files').waitFor();
+
+    const table = lab.panel('Class table');
+    await table.evaluate((section) => section.scrollTo(600, 200));
+    await takePicture(lab, 'large-class');
+    const box = await table.boundingBox();
+    assert.ok(await table.evaluate((section) => section.scrollLeft > 0 && section.scrollTop > 0));
+    assert.equal((await table.getByRole('rowheader').nth(10).boundingBox())?.x, box?.x);
+    assert.equal((await table.getByRole('columnheader').nth(9).boundingBox())?.y, box?.y);
+  }));

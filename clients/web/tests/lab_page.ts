@@ -1,9 +1,12 @@
 // Opens the lab page in Chromium, and works it as a trainee would.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type BrowserContextOptions, chromium, type Locator, type Page } from 'playwright-core';
 
@@ -29,6 +32,24 @@ export function writePage(name: string, ...sources: string[]): string {
   return pathToFileURL(join(folder, name)).href;
 }
 
+/** The output of `lab grade`, whose exit code is 1 if a lab is not solved. */
+export function gradesOf(...words: string[]): string {
+  return spawnSync(setting('WSFCSIM'), ['lab', 'grade', ...words], { encoding: 'utf8', cwd: folder }).stdout;
+}
+
+/**
+ * Returns the address of a web server with the pages in `folder`. They share one storage, as local files do.
+ * Chromium at times gives a local file a separate one, which a test with many tabs would meet.
+ */
+export async function servePages(): Promise<string> {
+  const server = createServer(({ url = '' }, response) => {
+    response.writeHead(200, { 'Content-Type': 'text/html', 'Cache-Control': 'no-store' });
+    response.end(url.endsWith('.html') ? readFileSync(join(folder, basename(url))) : '');
+  });
+  await once(server.listen(0, '127.0.0.1').unref(), 'listening');
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}/`;
+}
+
 export class LabPage {
   constructor(readonly page: Page) {}
 
@@ -51,6 +72,47 @@ export class LabPage {
 
   async loaded(): Promise<void> {
     await this.page.locator('main[aria-busy=false] .panels').waitFor();
+  }
+
+  /** Opens an address as the trainee whose work the browser has. */
+  async arrive(url?: string): Promise<void> {
+    if (url !== undefined) await this.page.goto(url);
+    const yes = this.button('Yes, continue my work');
+    await yes.or(this.page.locator('main[aria-busy=false] .panels')).waitFor();
+    if (await yes.isVisible()) await yes.click();
+    await this.loaded();
+  }
+
+  async newTab(url: string): Promise<LabPage> {
+    const tab = new LabPage(await this.page.context().newPage());
+    await tab.arrive(url);
+    return tab;
+  }
+
+  async restart(): Promise<void> {
+    await this.button('Restart').click();
+    await this.page.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
+    await this.loaded();
+  }
+
+  /** Fills in a name. If the work has another one, the trainee says that this is a correction. */
+  async giveName(trainee: string): Promise<void> {
+    await this.page.getByLabel('Your name').fill(trainee);
+    await this.page.evaluate(() => new Promise(requestAnimationFrame));
+    const correction = this.page.getByLabel('only correct my name');
+    if (await correction.isVisible()) await correction.check();
+  }
+
+  /** The first step of the dialog "Begin as a new trainee". Returns the path of the file. */
+  async saveWorkOf(last: string): Promise<string> {
+    await this.page.getByLabel('Name of the last trainee').fill(last);
+    return this.download(() => this.button('Save the work').click());
+  }
+
+  /** Its second step. */
+  async confirmArrival(): Promise<void> {
+    await Promise.all([this.page.waitForEvent('load'), this.button(/^The file has arrived/).click()]);
+    await this.loaded();
   }
 
   /** Waits until no command waits and time stands. */
@@ -128,14 +190,14 @@ export class LabPage {
 
   async submit(trainee: string, into = folder): Promise<string> {
     await this.button('Submit').click();
-    await this.page.getByLabel('Your name').fill(trainee);
+    await this.giveName(trainee);
     return this.download(() => this.button('Download the submission').click(), into);
   }
 
   async submitAll(trainee: string, into = folder): Promise<string> {
     await this.button('Course').click();
     await this.button('Submit all labs').click();
-    await this.page.getByLabel('Your name').fill(trainee);
+    await this.giveName(trainee);
     return this.download(() => this.page.keyboard.press('Enter'), into);
   }
 }

@@ -10,7 +10,7 @@ import {
   assertSaysWhatToDo,
   breakFileReaderOfWorkers,
   folder,
-  LabPage,
+  type LabPage,
   LAPTOP,
   visit,
   writePage,
@@ -157,31 +157,26 @@ void test('New trainee offers to save the work, and then removes it from every t
     await solveAsAnn(lab);
     const foreign = { 'wsfcsim-exam:trainee': 'Eve', notes: 'of another page' };
     await lab.page.evaluate((items) => void Object.assign(localStorage, items), foreign);
-    const other = new LabPage(await lab.page.context().newPage());
-    await other.page.goto(`${course}#lab=first-live-migration`);
-    await other.loaded();
-    await other.run('Get-ClusterNode HV03');
+    const other = await lab.newTab(`${course}#lab=1`);
+    await other.run('Get-ClusterNode -Name HV03');
     // This tab has left the page, so it hears nothing, and its history entry still has the work.
-    const away = new LabPage(await lab.page.context().newPage());
-    await away.page.goto(`${course}#lab=first-live-migration`);
-    await away.loaded();
+    const away = await lab.newTab(`${course}#lab=first-live-migration`);
     await away.submit('Ann');
     await away.page.goto('about:blank');
+    await lab.button('Continue here').click();
 
     await askForNewTrainee(lab);
-    await lab.page.getByText('Other courses in this browser lose their work too.').waitFor();
     await assertAccessible(lab.page);
-    await lab.button('Save the submissions first').click();
     const saved = await lab.download(() => lab.page.keyboard.press('Enter'));
     assert.match(readFileSync(saved, 'utf8'), /Ann[^]*HV03/);
-    await askForNewTrainee(lab);
+    await assertAccessible(lab.page);
     await lab.button('Cancel').click();
     await lab.page.reload();
     await status(lab, 'Lab solved').waitFor();
 
     await askForNewTrainee(lab);
-    const reloads = [lab, other].map(({ page }) => page.waitForEvent('load'));
-    await Promise.all([...reloads, lab.button('Remove all work').click()]);
+    await lab.saveWorkOf('Ann');
+    await Promise.all([other.page.waitForEvent('load'), lab.confirmArrival()]);
     await assertUnused(lab);
     await assertUnused(other);
     await away.page.goBack();
@@ -208,21 +203,14 @@ void test('New trainee works in an examination, and leaves the work of the cours
     await lab.run('Get-ClusterNode');
     assert.equal(await status(lab, /solved/).count(), 0);
     await askForNewTrainee(lab);
-    await lab.button('Remove all work').click();
+    await lab.page.getByText('Courses and other examinations in this browser keep theirs.').waitFor();
+    await lab.saveWorkOf('Bob');
+    await lab.confirmArrival();
     await lab.page.getByText(/^0 of \d+ started/).waitFor();
     writePage('both.html');
     await lab.page.reload();
+    await lab.arrive();
     await status(lab, 'Lab solved').waitFor(); // the course remembers what was open
-  }));
-
-void test('the question before the solution promises only what Restart keeps', () =>
-  visit(`${course}#lab=first-live-migration`, {}, async (lab) => {
-    await lab.loaded();
-    await lab.button('Solution').click();
-    await lab.page.getByText('The submission of this attempt will say that you saw it.').waitFor();
-    await lab.button('Show the solution').click();
-    await lab.page.getByText('One solution').waitFor();
-    assert.match(readFileSync(await lab.submit('Ann'), 'utf8'), /solution shown: yes/);
   }));
 
 void test('a class is graded in a browser whose workers cannot read files', () =>

@@ -97,7 +97,7 @@ void test('a fault in a chosen phase and a cancellation end the copy, and a relo
     await panel.getByText('because the migration was canceled').waitFor();
     await lab.settled();
     await lab.page.goto('about:blank');
-    await lab.page.goto(sandbox);
+    await lab.arrive(sandbox);
     await panel.getByText('56 MiB/s').waitFor();
   }));
 

@@ -63,6 +63,33 @@ void test('a lab is solved in PowerShell and watched in the page', () =>
     }),
   ));
 
+void test('a lab with work is not replaced before the work is saved', () =>
+  withServer((variables) =>
+    visit(pageUrl(variables, variables.WSFCSIM_TOKEN), {}, async (lab) => {
+      await lab.open(/^1\. /);
+      await lab.button('Next lab').click(); // there is no work yet
+      await lab.page.getByText('Lab 2 of').waitFor();
+      await lab.button(/^Hint/).click();
+      await lab.run('Suspend-ClusterNode HV02');
+      await lab.restart();
+      await lab.setSpeed(600);
+      await lab.run('Move-ClusterVirtualMachineRole SQL01 -Node HV03');
+      await lab.page.getByText('Lab solved').waitFor();
+      await lab.open(/ 2\. /);
+      await lab.page.getByRole('dialog').waitFor({ state: 'detached' });
+      await lab.button('Next lab').click();
+      await lab.button('Cancel').click();
+      await lab.page.getByText('Lab solved').waitFor();
+
+      await lab.button('Next lab').click();
+      await lab.giveName('Ann');
+      const file = await lab.download(() => lab.button('Save the work').click());
+      assert.match(wsfcsim('lab', 'grade', file), /^Ann .* solved +1 of 1 +1 +no/m);
+      await lab.button(/^The file has arrived/).click();
+      await lab.page.getByText('Lab 3 of').waitFor();
+    }),
+  ));
+
 void test('a dialog shows its commands and their refusal, and configures the cluster', () =>
   withServer((variables) =>
     visit(pageUrl(variables, variables.WSFCSIM_TOKEN), { viewport: LOW }, async (lab) => {
@@ -91,9 +118,12 @@ void test('a projector only watches, and a page says when it has no server', () 
     });
     await visit(pageUrl(variables, variables.WSFCSIM_VIEW_TOKEN), {}, async (lab) => {
       await lab.page.getByText('This page only watches').waitFor();
-      await lab.run('Suspend-ClusterNode NODE1');
-      assert.equal(await lab.page.locator('.entry-invalid').count(), 1);
-      assert.equal(await lab.node('NODE1').locator('.node-head .status').innerText(), 'Up');
+      for (const name of ['Undo', 'Run', 'Step', 'Actions', 'Choose a lab'])
+        assert.ok(await lab.button(name).isDisabled(), name);
+      assert.ok(await lab.page.getByLabel('Command', { exact: true }).isDisabled());
+      await lab.node('NODE1').locator('.node-head').click({ button: 'right' });
+      await lab.panel('Properties').getByRole('heading', { name: 'NODE1' }).waitFor();
+      assert.equal(await lab.page.getByRole('menu').count(), 0);
       stop();
       await lab.page
         .getByRole('alert')

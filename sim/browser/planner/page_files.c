@@ -40,12 +40,12 @@ const char *const *page_files_names(size_t *count) {
   return names;
 }
 
-/* Returns file_count if there is no such file. */
+/* Returns the last file of this name, or file_count if there is none. */
 static size_t find(const char *path) {
-  size_t file = 0;
-  while (file < file_count && strcmp(names[file], path) != 0)
-    file++;
-  return file;
+  for (size_t file = file_count; file-- > 0;)
+    if (strcmp(names[file], path) == 0)
+      return file;
+  return file_count;
 }
 
 struct file_identity file_identify(const char *path) {

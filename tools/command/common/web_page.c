@@ -77,18 +77,18 @@ static void add_without_markup(struct text *html, const char *json) {
   }
 }
 
-enum page_use { FOR_COURSE, FOR_EXAM, FOR_SERVER };
-
-static bool complete(const char *name, enum page_use use, const struct text *sources,
-                     const char *title, struct text *html, char *error, size_t room) {
+static bool complete(const char *name, bool for_server, const char *exam,
+                     const struct text *sources, const char *title, struct text *html, char *error,
+                     size_t room) {
   struct text page = {0}, json = {0};
   bool ok = read_page(name, LAB_PAGE, &page, error, room);
   if (ok) {
     const char *rest = strstr(page.bytes, CONTENTS) + strlen(CONTENTS);
     json_begin_object(&json, NULL);
     json_put_string(&json, "version", WSFCSIM_VERSION);
-    json_put_bool(&json, "server", use == FOR_SERVER);
-    json_put_bool(&json, "exam", use == FOR_EXAM);
+    json_put_bool(&json, "server", for_server);
+    if (exam != NULL)
+      json_put_string(&json, "exam", exam);
     if (title[0] != '\0')
       json_put_string(&json, "title", title);
     json_put_sequence(&json, "sources", sources);
@@ -103,15 +103,15 @@ static bool complete(const char *name, enum page_use use, const struct text *sou
   return ok;
 }
 
-bool web_page_for_file(const struct text *sources, const char *title, bool exam, struct text *html,
-                       char *error, size_t room) {
-  return complete("lab-page.html", exam ? FOR_EXAM : FOR_COURSE, sources, title, html, error, room);
+bool web_page_for_file(const struct text *sources, const char *title, const char *exam,
+                       struct text *html, char *error, size_t room) {
+  return complete("lab-page.html", false, exam, sources, title, html, error, room);
 }
 
 bool web_page_for_server(const struct text *sources, struct text *html, struct text *policy,
                          char *error, size_t room) {
   static const char name[] = "server-page.html";
-  if (!complete(name, FOR_SERVER, sources, "", html, error, room))
+  if (!complete(name, true, NULL, sources, "", html, error, room))
     return false;
   const char *start = strstr(html->bytes, POLICY) + strlen(POLICY);
   text_add_n(policy, start, strcspn(start, "\"\r\n"));

@@ -43,21 +43,27 @@ static void write_note(struct class_row *row, const struct submission *submissio
   class_join_lines(&row->verdict.skipped, note);
 }
 
+/* The sources that count for a lab of this name end before the result. */
+static size_t end_of_sources(const struct class_rows *rows, const char *name) {
+  const struct lab_course *own = &rows->labs[OWN_LABS];
+  return !rows->labs_were_dropped && lab_course_find(own, name) < own->count ? COURSE_LABS
+                                                                             : LAB_SOURCES;
+}
+
 /* Returns NULL if no lab has the name or the digest. If only the name fits, the replay says so. */
-static struct lab *find_lab(const struct lab_course labs[LAB_SOURCES],
-                            const struct submission *submission, bool *is_earlier) {
+static struct lab *find_lab(const struct class_rows *rows, const struct submission *submission,
+                            size_t *found_in) {
+  const struct lab_course *labs = rows->labs;
   struct lab *named = NULL;
-  for (size_t source = 0; source < LAB_SOURCES; source++) {
+  for (size_t source = 0; source < end_of_sources(rows, submission->lab); source++) {
     size_t i = lab_course_find_version(&labs[source], submission->lab, submission->digest);
     if (i < labs[source].count) {
-      *is_earlier = source == EARLIER_LABS;
+      *found_in = source;
       return labs[source].labs[i];
     }
     i = lab_course_find(&labs[source], submission->lab);
     if (named == NULL && i < labs[source].count)
       named = labs[source].labs[i];
-    if (named != NULL && source == OWN_LABS) /* it hides the built-in labs of that name */
-      break;
   }
   for (size_t source = 0; named == NULL && source < EARLIER_LABS; source++) { /* renamed */
     size_t i = lab_course_find_version(&labs[source], NULL, submission->digest);
@@ -66,26 +72,30 @@ static struct lab *find_lab(const struct lab_course labs[LAB_SOURCES],
   return named;
 }
 
-static void grade_submission(const struct class_rows *rows, const struct submission *submission,
-                             struct class_row *row) {
-  bool is_earlier = false;
-  struct lab *lab = find_lab(rows->labs, submission, &is_earlier);
+/* Returns the source that has the submission's version of the lab, or else OWN_LABS. */
+static size_t grade_submission(const struct class_rows *rows, const struct submission *submission,
+                               struct class_row *row) {
+  size_t source = OWN_LABS;
+  struct lab *lab = find_lab(rows, submission, &source);
   if (lab == NULL) {
-    class_row_reject(row, LAB_UNKNOWN, "name the lab's file with --labs");
-    return;
+    class_row_reject(row, LAB_UNKNOWN, "add the lab's file (.scn)");
+    return source;
   }
   snprintf(row->lab, sizeof row->lab, "%s", lab->name);
-  rows->replay(lab, is_earlier, submission, row);
+  rows->replay(lab, source == EARLIER_LABS, submission, row);
+  return source;
 }
 
 /* --- one file --- */
 
-/* The number is that of `lab list` and of the page.  A lab that has left the course has none. */
-static void locate_lab(const struct lab_course labs[LAB_SOURCES], struct class_row *row) {
+/* The number is that of `lab list` and of the page.  A lab that has left the course has none.  A
+ * built-in lab keeps its own column beside a dropped one of its name. */
+static void locate_lab(const struct lab_course labs[LAB_SOURCES], bool is_built_in,
+                       struct class_row *row) {
   row->place = SIZE_MAX;
   for (size_t source = 0, before = 0; source < LAB_SOURCES; before += labs[source++].count) {
     size_t i = lab_course_find(&labs[source], row->lab);
-    if (i == labs[source].count)
+    if (i == labs[source].count || (is_built_in && source == OWN_LABS))
       continue;
     row->place = before + i;
     row->number = source != EARLIER_LABS ? i + 1 : 0;
@@ -114,11 +124,12 @@ static void add_row(struct class_rows *rows, const char *path, struct submission
         .path = path, .work = digest_of_commands(submission), .help = submission->help};
     memcpy(row->trainee, submission->trainee, sizeof row->trainee);
     memcpy(row->lab, submission->lab, sizeof row->lab);
+    size_t source = OWN_LABS;
     if (damage[0] == '\0')
-      grade_submission(rows, submission, row);
+      source = grade_submission(rows, submission, row);
     else
       class_row_reject(row, LAB_DAMAGED, damage);
-    locate_lab(rows->labs, row);
+    locate_lab(rows->labs, source != OWN_LABS, row);
     write_note(row, submission);
     rows->failed = rows->failed || row->note.failed;
   }

@@ -9,6 +9,9 @@ enum { OWN_LABS, COURSE_LABS, EARLIER_LABS, LAB_SOURCES };
 
 struct class_rows {
   const struct lab_course *labs; /* LAB_SOURCES of them */
+  /* The own labs came with the submissions, so a trainee may have handed one in.  They only add
+   * versions then.  With --labs, they hide the built-in labs of their names. */
+  bool labs_were_dropped;
   /* Sets the row's verdict.  It must return even if the simulator crashes. */
   void (*replay)(struct lab *lab, bool is_earlier, const struct submission *submission,
                  struct class_row *row);

@@ -114,7 +114,7 @@ static bool counts_before(const struct class_row *a, const struct class_row *b) 
 static const struct class_row *best_of(struct trainee trainee, const struct class_row *lab) {
   const struct class_row *best = NULL;
   for (size_t i = 0; i < trainee.count; i++)
-    if (strcmp(trainee.rows[i]->lab, lab->lab) == 0 &&
+    if (compare_labs(trainee.rows[i], lab) == 0 &&
         (best == NULL || counts_before(trainee.rows[i], best)))
       best = trainee.rows[i];
   return best;

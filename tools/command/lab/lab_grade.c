@@ -78,9 +78,13 @@ static int report(const struct class_format *format, const char *out, const stru
                   size_t count) {
   char error[OUTPUT_ERROR_SIZE] = "out of memory";
   struct text text = {0};
-  bool all_solved = true;
-  for (size_t i = 0; i < count; i++)
+  bool all_solved = true, lacks_lab = false;
+  for (size_t i = 0; i < count; i++) {
     all_solved = all_solved && rows[i].verdict.result == LAB_SOLVED;
+    lacks_lab = lacks_lab || rows[i].verdict.result == LAB_UNKNOWN;
+  }
+  if (lacks_lab) /* the report itself is also that of the page */
+    print_text(stderr, "wsfcsim: a lab is unknown; name its file or folder with --labs\n");
   text_add(&text, out != NULL ? format->file_start : "");
   format->write(rows, count, &text);
   bool ok = !text.failed && (out == NULL || output_write(out, &format->output, &text, error));

@@ -1,5 +1,6 @@
 /* wsfcsim lab page: one HTML file with the simulator, labs and sandboxes. */
 #include "tools/command/lab/lab_page.h"
+#include "model/state/digest.h"
 #include "sim/scenario/default_cluster.h"
 #include "sim/text/growing_array.h"
 #include "tools/command/common/folder_listing.h"
@@ -12,9 +13,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { EXAM_NAME_SIZE = 17 };
+
 static const char sandbox_name[] = "sandbox";
 
-/* Built parts, which follow the sandbox on the page of the built-in course. */
+/* Built parts, which follow the other sandboxes on a page with the whole built-in course. */
 static const struct {
   const char *part, *title;
 } larger_sandboxes[] = {{"sandboxes/watch-a-migration.scn", NULL},
@@ -47,41 +50,43 @@ static bool add_default_cluster(struct page_sources *sources, char error[LAB_ERR
   return ok;
 }
 
-/* `path` is NULL for the built-in course. */
-static bool add_labs(struct page_sources *sources, const char *path, char error[LAB_ERROR_SIZE]) {
-  struct lab_course course = {0};
-  bool ok = path == NULL ? lab_course_add_built_in(&course, error)
-                         : lab_course_add_path(&course, path, error);
-  for (size_t i = 0; ok && i < course.count; i++) {
-    ok = page_sources_add_lab(sources, course.labs[i], error);
-    course.labs[i] = NULL;
-  }
+static bool add_labs(struct page_sources *sources, const struct lab_course *course,
+                     char error[LAB_ERROR_SIZE]) {
+  bool ok = true;
+  for (size_t i = 0; ok && i < course->count; i++)
+    ok = page_sources_add_lab(sources, lab_share(course->labs[i]), error);
   if (sources->title[0] == '\0')
-    memcpy(sources->title, course.title, sizeof sources->title);
-  lab_course_free(&course);
+    memcpy(sources->title, course->title, sizeof sources->title);
+  return ok;
+}
+
+/* A trainer's file of the same name takes the place of one. */
+static bool add_larger_sandboxes(struct page_sources *sources, char error[LAB_ERROR_SIZE]) {
+  char path[FILE_PATH_SIZE];
+  bool ok = true;
+  for (size_t i = 0; ok && i < sizeof larger_sandboxes / sizeof larger_sandboxes[0]; i++)
+    ok = page_sources_have(sources, larger_sandboxes[i].part) ||
+         (web_page_find_part(larger_sandboxes[i].part, path, error, LAB_ERROR_SIZE) &&
+          add_scenario(sources, path, larger_sandboxes[i].title, error));
   return ok;
 }
 
 static bool add_built_in(struct page_sources *sources, char error[LAB_ERROR_SIZE]) {
-  char path[FILE_PATH_SIZE];
-  bool ok = add_labs(sources, NULL, error) && add_default_cluster(sources, error);
-  for (size_t i = 0; ok && i < sizeof larger_sandboxes / sizeof larger_sandboxes[0]; i++)
-    ok = web_page_find_part(larger_sandboxes[i].part, path, error, LAB_ERROR_SIZE) &&
-         add_scenario(sources, path, larger_sandboxes[i].title, error);
-  return ok;
+  return add_labs(sources, sources->built_in, error) && add_default_cluster(sources, error) &&
+         add_larger_sandboxes(sources, error);
 }
 
 static bool add_earlier_labs(struct page_sources *sources, char error[LAB_ERROR_SIZE]) {
-  struct lab_course earlier = {0}, course = {0};
-  bool ok = lab_course_add_earlier(&earlier, error) && lab_course_add_built_in(&course, error);
+  const struct lab_course *course = sources->built_in;
+  struct lab_course earlier = {0};
+  bool ok = lab_course_add_earlier(&earlier, error);
   for (size_t i = 0; ok && i < earlier.count; i++) {
     const struct lab *lab = earlier.labs[i];
-    size_t at = lab_course_find(&course, lab->name);
+    size_t at = lab_course_find(course, lab->name);
     if (lab_course_find_version(&earlier, lab->name, lab->digest) ==
         i) /* else it was only reworded */
-      page_sources_add_earlier_lab(sources, lab, at < course.count ? course.labs[at] : NULL);
+      page_sources_add_earlier_lab(sources, lab, at < course->count ? course->labs[at] : NULL);
   }
-  lab_course_free(&course);
   lab_course_free(&earlier);
   return ok;
 }
@@ -135,10 +140,13 @@ static bool add_operand(struct page_sources *sources, struct given_files *files,
   if (!(file_identify(path).type == FILE_IS_FOLDER ? read_folder(files, path, error)
                                                    : read_file(files, path, false, error)))
     return false;
-  for (size_t i = first; i < files->count; i++)
-    if (lab_has_task(&files->items[i].file))
-      return add_labs(sources, path, error);
-  return true;
+  while (first < files->count && !lab_has_task(&files->items[first].file))
+    first++;
+  struct lab_course course = {0};
+  bool ok = first == files->count ||
+            (lab_course_add_path(&course, path, error) && add_labs(sources, &course, error));
+  lab_course_free(&course);
+  return ok;
 }
 
 static bool includes(const struct scenario_file *file, struct file_identity wanted) {
@@ -180,7 +188,8 @@ static bool add_given(struct page_sources *sources, const struct lab_options *op
     ok = add_operand(sources, &files, options->operands[i], error);
   ok = ok && add_sandboxes(sources, &files, true, error) &&
        (sources->scenario_count > 0 || add_default_cluster(sources, error)) &&
-       add_sandboxes(sources, &files, false, error);
+       add_sandboxes(sources, &files, false, error) &&
+       (sources->built_in_count < sources->built_in->count || add_larger_sandboxes(sources, error));
   for (size_t i = 0; i < files.count; i++) {
     scenario_file_free(&files.items[i].file);
     text_free(&files.items[i].path);
@@ -193,25 +202,42 @@ static bool add_given(struct page_sources *sources, const struct lab_options *op
 
 bool lab_page_for_server(struct text *html, struct text *policy, char *error, size_t room) {
   char problem[LAB_ERROR_SIZE];
-  struct page_sources sources = {.with_solutions = true, .untried = true};
-  bool ok = add_built_in(&sources, problem);
+  struct lab_course built_in = {0};
+  struct page_sources sources = {.with_solutions = true, .untried = true, .built_in = &built_in};
+  bool ok = lab_course_add_built_in(&built_in, problem) && add_built_in(&sources, problem);
   if (!ok)
     snprintf(error, room, "%s", problem);
   ok = ok && web_page_for_server(page_sources_all(&sources), html, policy, error, room);
   page_sources_free(&sources);
+  lab_course_free(&built_in);
   return ok;
+}
+
+/* Names the place in which browsers keep the work of an examination.  It does not depend on the
+ * labs' texts, so that a corrected page continues the work. */
+static const char *name_exam(const struct page_sources *sources, const char *out,
+                             char name[EXAM_NAME_SIZE]) {
+  uint64_t digest = digest_text(digest_text(DIGEST_START, path_base_name(out)), sources->title);
+  snprintf(name, EXAM_NAME_SIZE, "%016llx",
+           (unsigned long long)digest_number(digest, sources->digest_of_lab_names));
+  return name;
 }
 
 int lab_page(const struct lab_options *options) {
   char error[LAB_ERROR_SIZE + OUTPUT_ERROR_SIZE];
-  struct page_sources sources = {.with_solutions = !options->no_solutions, .exam = options->exam};
+  char exam[EXAM_NAME_SIZE];
+  struct lab_course built_in = {0};
+  struct page_sources sources = {
+      .with_solutions = !options->no_solutions, .exam = options->exam, .built_in = &built_in};
   struct text html = {0};
   if (options->out == NULL)
     return complain("lab page: expected --out FILE, as in --out labs.html");
-  bool ok = (options->operand_count == 0 ? add_built_in(&sources, error) &&
+  bool ok = lab_course_add_built_in(&built_in, error) &&
+            (options->operand_count == 0 ? add_built_in(&sources, error) &&
                                                (options->exam || add_earlier_labs(&sources, error))
                                          : add_given(&sources, options, error)) &&
-            web_page_for_file(page_sources_all(&sources), sources.title, options->exam, &html,
+            web_page_for_file(page_sources_all(&sources), sources.title,
+                              options->exam ? name_exam(&sources, options->out, exam) : NULL, &html,
                               error, sizeof error) &&
             output_write(options->out, &web_page_output, &html, error);
   if (ok) /* the page itself may go to standard output */
@@ -221,5 +247,6 @@ int lab_page(const struct lab_options *options) {
                  (html.used + 999) / 1000);
   text_free(&html);
   page_sources_free(&sources);
+  lab_course_free(&built_in);
   return ok ? EXIT_AS_EXPECTED : complain("%s", error);
 }

@@ -1,10 +1,12 @@
 #include "tools/command/lab/page_sources.h"
+#include "model/state/digest.h"
 #include "sim/labs/lab_session.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session_file.h"
 #include "sim/scenario/set_up.h"
+#include "sim/scenario/world_line.h"
 #include "sim/text/json_writer.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/saved_scenario.h"
@@ -32,6 +34,12 @@ static const char *path_with_name(const struct page_sources *sources, const char
   return NULL;
 }
 
+bool page_sources_have(const struct page_sources *sources, const char *path) {
+  char name[SOURCE_NAME_SIZE];
+  name_of(path, name);
+  return path_with_name(sources, name) != NULL;
+}
+
 bool page_source_is_named(const char *path, const char *name) {
   char own[SOURCE_NAME_SIZE];
   name_of(path, own);
@@ -54,21 +62,10 @@ static bool take_name(struct page_sources *sources, const char *name, const char
 
 /* --- the trial run --- */
 
-static enum world_run wait_in_world(void *context, struct world *world, uint64_t deadline,
-                                    world_condition *condition, void *condition_context) {
-  (void)context;
-  return world_run(world, deadline, condition, condition_context);
-}
-
-static const char *discard_file(void *context, const char *path, const struct text *content) {
-  (void)context, (void)path, (void)content;
-  return NULL;
-}
-
 /* Get-ClusterLog and Test-Cluster must not write into the trainer's folder. */
 static struct session *open_trial(char error[LAB_ERROR_SIZE]) {
-  static const struct scenario_host host = {.wait = wait_in_world, .give_file = discard_file};
-  return session_open(&(struct scenario_options){.host = &host}, error, LAB_ERROR_SIZE);
+  return session_open(&(struct scenario_options){.host = &world_line_trial_host}, error,
+                      LAB_ERROR_SIZE);
 }
 
 static bool try_command(struct session *session, const char *path, const struct scenario_file *file,
@@ -211,10 +208,16 @@ bool page_sources_add_lab(struct page_sources *sources, struct lab *lab,
     return false;
   }
   begin_lab(sources, lab, NULL, &sources->labs);
+  const struct lab_course *built_in = sources->built_in;
+  if (lab_course_find_version(built_in, lab->name, lab->digest) < built_in->count) {
+    json_put_bool(&sources->labs, "builtIn", true);
+    sources->built_in_count++;
+  }
   if (sources->exam)
     put_goals(lab, &sources->labs);
   json_end_object(&sources->labs);
   sources->lab_count++;
+  sources->digest_of_lab_names += digest_text(DIGEST_START, lab->name);
   if (!sources->untried)
     return try_lab(lab, true, error);
   lab_free(lab);

@@ -12,6 +12,9 @@ struct page_sources {
   bool untried;                /* skips the runs, for built-in sources */
   struct text labs, scenarios; /* the earlier labs follow the scenarios */
   size_t lab_count, scenario_count;
+  uint64_t digest_of_lab_names; /* in any order */
+  const struct lab_course *built_in;
+  size_t built_in_count;           /* of its labs that were added, also from their files */
   struct string_list names, paths; /* in pairs */
   char title[COURSE_TITLE_SIZE];   /* of the course, or "" */
 };
@@ -34,6 +37,9 @@ bool page_sources_add_scenario(struct page_sources *sources, const char *path,
 
 /* The labs and then the scenarios. Call it once, after all were added. */
 const struct text *page_sources_all(struct page_sources *sources);
+
+/* Whether the page has a source with the name that this file would get. */
+bool page_sources_have(const struct page_sources *sources, const char *path);
 
 /* Whether a file would get this name on the page. */
 bool page_source_is_named(const char *path, const char *name);

@@ -4,7 +4,7 @@ import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Action, DialogEntry, ObjectName } from '../snapshot';
 import { openForm } from '../state/open_form';
-import { frame, refresh, select } from '../state/picture';
+import { frame, onlyWatches, refresh, select } from '../state/picture';
 import { run } from '../state/session';
 import { Icon } from './icon';
 
@@ -31,7 +31,8 @@ const menu = signal<
 >(undefined);
 
 export function openMenu(title: string, actions: MenuEntry[], anchor: Anchor): void {
-  if (actions.length > 0) menu.value = { title, actions, anchor, opener: document.activeElement };
+  if (actions.length > 0 && !onlyWatches.value)
+    menu.value = { title, actions, anchor, opener: document.activeElement };
 }
 
 /** Selects the object and opens its menu at the pointer, or at the element for a key. */

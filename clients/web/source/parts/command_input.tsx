@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { JSX, TargetedKeyboardEvent } from 'preact';
 import { useRef } from 'preact/hooks';
+import { onlyWatches } from '../state/picture';
 import { complete, contents } from '../state/session';
 import { draft, enter, history, stop, unfinished } from '../state/typed_lines';
 
@@ -92,6 +93,7 @@ export function CommandInput(): JSX.Element {
           aria-label="Command"
           placeholder={continues ? 'The statement goes on. Ctrl+C drops it.' : `${invitation} Tab completes.`}
           rows={Math.min(ROWS_MAX, draft.value.split('\n').length)}
+          disabled={onlyWatches.value}
           autocomplete="off"
           autocapitalize="off"
           spellcheck={false}

@@ -4,8 +4,10 @@ import type { Source } from '../connection';
 import { attemptsToSubmit } from '../state/course_file';
 import { isExam } from '../state/exam';
 import { canGrade } from '../state/grading';
+import { onlyWatches } from '../state/picture';
 import { isSolved as isSolvedAmong, otherWork } from '../state/progress';
-import { contents, dialog, downloadWork, labs, open, workIn } from '../state/session';
+import { contents, dialog, labs, open, workIn } from '../state/session';
+import { offerOtherWork } from '../state/submitting';
 import { Dialog } from './dialog';
 import { Icon } from './icon';
 import { ManualLink } from './manual_link';
@@ -40,7 +42,7 @@ function Module({ title, sources }: { title: string; sources: Source[] }): JSX.E
       <ul>
         {sources.map((source, at) => (
           <li key={at}>
-            <button class="plain" onClick={() => void open(source)}>
+            <button class="plain" disabled={onlyWatches.value} onClick={() => void open(source)}>
               <ProgressIcon source={source} />
               <span>
                 {source.kind === 'lab' && `${labs.value.indexOf(source) + 1}. `}
@@ -65,7 +67,10 @@ function OtherWork(): JSX.Element | null {
       <ul>
         {found.map((work) => (
           <li key={work.key}>
-            <button class="plain" onClick={() => (work.source ? void open(work.source) : downloadWork(work))}>
+            <button
+              class="plain"
+              onClick={() => (work.source ? void open(work.source) : offerOtherWork(work))}
+            >
               <Icon name={work.source ? 'edit' : 'download'} />
               <span>
                 {work.source?.title ?? work.name}
@@ -108,7 +113,7 @@ export function Course(): JSX.Element {
             Submit all labs
           </button>
         )}
-        {unsolved !== undefined && (
+        {unsolved !== undefined && !onlyWatches.value && (
           <button class="primary" autofocus onClick={() => void open(unsolved)}>
             {solved === 0 ? 'Start' : 'Continue'} with lab {labs.value.indexOf(unsolved) + 1}
             <Icon name="arrow" />

@@ -10,7 +10,8 @@ export function closeDialog(): void {
 interface DialogProps {
   title: string;
   wide?: boolean;
-  onClose?: () => void;
+  /** With null, the user must choose one of the buttons. */
+  onClose?: (() => void) | null;
   children: ComponentChildren;
 }
 
@@ -21,13 +22,24 @@ export function Dialog({ title, wide = false, onClose = closeDialog, children }:
     shown?.showModal();
     return () => shown?.close(); // gives the focus back
   }, []);
+  const reopen = (): void => {
+    if (onClose === null && element.current?.isConnected === true) element.current.showModal();
+  };
   return (
-    <dialog class={wide ? 'wide' : undefined} aria-labelledby="dialog-title" ref={element} onCancel={onClose}>
+    <dialog
+      class={wide ? 'wide' : undefined}
+      aria-labelledby="dialog-title"
+      ref={element}
+      onCancel={onClose ?? undefined}
+      onClose={reopen}
+    >
       <div class="dialog-head">
         <h2 id="dialog-title">{title}</h2>
-        <button class="plain" aria-label="Close" onClick={onClose}>
-          <Icon name="close" />
-        </button>
+        {onClose !== null && (
+          <button class="plain" aria-label="Close" onClick={onClose}>
+            <Icon name="close" />
+          </button>
+        )}
       </div>
       <div class="dialog-body">{children}</div>
     </dialog>

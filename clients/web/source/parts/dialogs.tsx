@@ -1,24 +1,34 @@
 // The small dialogs: the questions, and help.
-import type { ComponentChildren, JSX } from 'preact';
-import { useMemo } from 'preact/hooks';
-import { contents, currentLab, dialog, labsToSubmit, open, opened, reveal } from '../state/session';
-import { forgetTrainee } from '../state/storage';
+import type { JSX } from 'preact';
+import { isExam } from '../state/exam';
+import {
+  contents,
+  currentLab,
+  dialog,
+  goOn,
+  loading,
+  obstacle,
+  open,
+  opened,
+  restart,
+  reveal,
+} from '../state/session';
+import { submitted } from '../state/submitting';
 import { Course } from './course';
 import { closeDialog, Dialog } from './dialog';
 import { Grading } from './grading';
+import { FileText, LeaveLab, NewTrainee, WhoIsThere } from './hand_over';
 import { ManualLink } from './manual_link';
-import { Submit } from './submit';
+import { Submit, SubmitOther } from './submit';
 
 interface QuestionProps {
   title: string;
   text: string;
   yes: string;
   onYes: () => unknown;
-  /** A button for what should be done first. */
-  children?: ComponentChildren;
 }
 
-function Question({ title, text, yes, onYes, children }: QuestionProps): JSX.Element {
+function Question({ title, text, yes, onYes }: QuestionProps): JSX.Element {
   const agree = (): void => {
     closeDialog();
     onYes();
@@ -27,8 +37,7 @@ function Question({ title, text, yes, onYes, children }: QuestionProps): JSX.Ele
     <Dialog title={title}>
       <p>{text}</p>
       <div class="button-row">
-        {children}
-        <button class={children ? undefined : 'primary'} onClick={agree}>
+        <button class="primary" onClick={agree}>
           {yes}
         </button>
         <button autofocus onClick={closeDialog}>
@@ -44,9 +53,9 @@ function Restart(): JSX.Element {
   return (
     <Question
       title="Restart?"
-      text="The cluster returns to its first state, and your commands in it are discarded."
+      text={`The cluster returns to its first state, and your commands in it are discarded.${source?.kind === 'lab' && !isExam ? ' Hints and a solution that you have seen still count.' : ''}`}
       yes="Restart"
-      onYes={() => source && open(source, true)}
+      onYes={() => source && restart(source)}
     />
   );
 }
@@ -55,28 +64,51 @@ function Solution(): JSX.Element {
   return (
     <Question
       title="Show the solution?"
-      text="The submission of this attempt will say that you saw it."
+      text="Unless you have solved this lab already, your submission will say that you saw it, also after a restart."
       yes="Show the solution"
       onYes={() => reveal('solution')}
     />
   );
 }
 
-function NewTrainee(): JSX.Element {
-  const hasWork = useMemo(labsToSubmit, []) > 0;
+function InOtherTab(): JSX.Element {
+  const source = opened.value;
   return (
-    <Question
-      title="Begin as a new trainee?"
-      text="This removes the name, the progress and the work of the last trainee. Other courses in this browser lose their work too."
-      yes="Remove all work"
-      onYes={forgetTrainee}
-    >
-      {hasWork && (
-        <button class="primary" onClick={() => (dialog.value = 'submitAll')}>
-          Save the submissions first
+    <Dialog title="This is open in another tab" onClose={null}>
+      <p>
+        Your work in &quot;{source?.title}&quot; goes on in that tab. Nothing is lost if you bring it back
+        here.
+      </p>
+      <div class="button-row">
+        <button class="primary" onClick={() => source && void open(source)}>
+          Continue here
         </button>
-      )}
-    </Question>
+        <button onClick={() => (dialog.value = 'course')}>Choose another lab</button>
+      </div>
+    </Dialog>
+  );
+}
+
+function StillRunning(): JSX.Element {
+  return (
+    <Dialog title="Your commands are still running">
+      <p>Those that have not begun yet are not part of your work, unless you let them finish.</p>
+      <div class="button-row">
+        <button class="primary" autofocus onClick={() => void goOn('after finishing')}>
+          Let them finish
+        </button>
+        <button onClick={() => void goOn('at once')}>Go on without them</button>
+        <button onClick={closeDialog}>Cancel</button>
+      </div>
+    </Dialog>
+  );
+}
+
+function SubmittedText(): JSX.Element {
+  return (
+    <Dialog title="The text of your submission">
+      {submitted.value && <FileText file={submitted.value} />}
+    </Dialog>
   );
 }
 
@@ -138,9 +170,16 @@ const dialogs = {
   help: Help,
   grading: Grading,
   newTrainee: NewTrainee,
+  submitOther: SubmitOther,
+  fileText: SubmittedText,
+  leaveLab: LeaveLab,
+  stillRunning: StillRunning,
+  whoIsThere: WhoIsThere,
+  inOtherTab: InOtherTab,
 };
 
 export function Dialogs(): JSX.Element | null {
-  const Shown = dialog.value && dialogs[dialog.value];
+  const name = dialog.value ?? (loading.value ? undefined : obstacle.value);
+  const Shown = name && dialogs[name];
   return Shown === undefined ? null : <Shown />;
 }

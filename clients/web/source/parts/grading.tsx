@@ -13,7 +13,9 @@ function choose(webkitdirectory: boolean): void {
     multiple: true,
     webkitdirectory,
   });
-  input.addEventListener('change', () => addToClass([...(input.files ?? [])]));
+  input.addEventListener('change', () =>
+    addToClass([...(input.files ?? [])].map((file) => [file.webkitRelativePath || file.name, file])),
+  );
   input.click();
 }
 
@@ -78,12 +80,12 @@ function Results({ html, byTrainee, bySubmission, ownLabs, work }: Grades): JSX.
 
 export function Grading(): JSX.Element {
   const { done, grades, failure } = grading.value;
-  const count = classFiles.value.length;
+  const count = classFiles.value.files.length;
   return (
     <Dialog title="Grade a class" wide>
       <p>
-        Drop your trainees&apos; files here; for a folder, use the button. If they worked on your own labs,
-        add those (.scn) too. The commands are replayed in this browser, and nothing is uploaded.
+        Drop your trainees&apos; files or their folder here. If they worked on your own labs, add those (.scn)
+        too. The commands are replayed in this browser, and nothing is uploaded.
       </p>
       <div class="button-row">
         <button onClick={() => choose(false)}>Choose files</button>

@@ -2,6 +2,7 @@
 import type { JSX, TargetedMouseEvent } from 'preact';
 import type { Inspection, Property } from '../snapshot';
 import { openForm } from '../state/open_form';
+import { onlyWatches } from '../state/picture';
 import { type MenuEntry, openMenu } from './action_menu';
 import { Icon, StatusText } from './icon';
 import { Panel, Scroller } from './panel';
@@ -14,7 +15,7 @@ export function MenuButton({ label, actions }: { label: string; actions: MenuEnt
     openMenu(label, entries, { left: box.right, right: box.left, top: box.bottom + 2 });
   };
   return (
-    <button aria-haspopup="menu" disabled={actions.length === 0} onClick={show}>
+    <button aria-haspopup="menu" disabled={actions.length === 0 || onlyWatches.value} onClick={show}>
       {label}
       <Icon name="down" />
     </button>
@@ -27,7 +28,7 @@ function PropertyRow({ property: { name, value, edit, form } }: { property: Prop
       <dt>{name}</dt>
       <dd>
         <span>{value}</span>
-        {form !== undefined && (
+        {form !== undefined && !onlyWatches.value && (
           <button
             class="plain"
             aria-label={`Change ${name}`}

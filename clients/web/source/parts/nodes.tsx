@@ -5,7 +5,7 @@ import type { Frame } from '../connection';
 import { countText, memoryText } from '../format';
 import type { ClusterNode, Tone, Workload } from '../snapshot';
 import { openForm } from '../state/open_form';
-import { keyOf, select, selection } from '../state/picture';
+import { keyOf, onlyWatches, select, selection } from '../state/picture';
 import { openContextMenu } from './action_menu';
 import { useGliding } from './gliding';
 import { Icon, StatusText } from './icon';
@@ -108,7 +108,7 @@ function CreateCluster({ host }: { host: string }): JSX.Element {
     void openForm('CREATE_CLUSTER');
   };
   return (
-    <button aria-haspopup="dialog" onClick={open}>
+    <button aria-haspopup="dialog" disabled={onlyWatches.value} onClick={open}>
       Create cluster…
     </button>
   );

@@ -2,12 +2,11 @@
 import type { ComponentChildren, JSX } from 'preact';
 import type { Frame } from '../connection';
 import { events, frame, outage, problem } from '../state/picture';
-import { otherTabs } from '../state/other_tabs';
 import { isShown, migrationPanel } from '../state/panels';
 import { markNoticed, type OtherWork } from '../state/progress';
-import { conflict } from '../state/saving';
 import {
-  downloadWork,
+  departures,
+  dialog,
   loading,
   offersSolvingAttempt,
   open,
@@ -15,6 +14,7 @@ import {
   workInOtherVersions,
 } from '../state/session';
 import { storageWorks } from '../state/storage';
+import { offerOtherWork, submitted } from '../state/submitting';
 import { ActionMenu } from './action_menu';
 import { Console } from './console';
 import { Dialogs } from './dialogs';
@@ -35,14 +35,15 @@ import { Votes } from './votes';
 
 interface NoticeProps {
   text: string;
+  tone?: 'warning' | 'good';
   onClose?: () => void;
   children?: ComponentChildren;
 }
 
-function Notice({ text, onClose, children }: NoticeProps): JSX.Element {
+function Notice({ text, tone = 'warning', onClose, children }: NoticeProps): JSX.Element {
   return (
-    <p class="notice" role="alert">
-      <Icon name="warning" />
+    <p class={`notice notice-${tone}`} role={tone === 'good' ? 'status' : 'alert'}>
+      <Icon name={tone} />
       <span>{text}</span>
       {children}
       {onClose !== undefined && (
@@ -66,26 +67,23 @@ function OtherVersion({ work }: { work: OtherWork }): JSX.Element {
       onClose={close}
     >
       {source && <button onClick={() => void open(source)}>Continue in the earlier version</button>}
-      <button onClick={() => downloadWork(work)}>Download that work</button>
+      <button onClick={() => offerOtherWork(work)}>Download that work</button>
     </Notice>
   );
 }
 
-const TAB_WARNINGS = {
-  open: 'Another tab has this open too. Close one of them: the work that is saved last replaces the other, unless that one solves the lab.',
-  replaced:
-    'Another tab has worked on this too. Your work here has replaced that work; an attempt that solved the lab is kept.',
-  'set aside':
-    'This lab is solved in another tab, and that work is kept. The course lists the work of this tab under "Other work".',
-};
-
-function OtherTabs(): JSX.Element | null {
-  const warning = conflict.value ?? (otherTabs.value.size > 0 ? 'open' : undefined);
-  const close = (): void => {
-    if (conflict.value === undefined) otherTabs.value = new Set();
-    conflict.value = undefined;
-  };
-  return warning === undefined ? null : <Notice text={TAB_WARNINGS[warning]} onClose={close} />;
+function Submitted(): JSX.Element | null {
+  if (submitted.value === undefined) return null;
+  const { name, content } = submitted.value;
+  return (
+    <Notice
+      tone="good"
+      text={`${name}, with ${content}, was sent to your downloads. Give that file to your trainer.`}
+      onClose={() => (submitted.value = undefined)}
+    >
+      <button onClick={() => (dialog.value = 'fileText')}>It has not arrived</button>
+    </Notice>
+  );
 }
 
 function Notices({ readOnly }: { readOnly: boolean }): JSX.Element {
@@ -98,7 +96,7 @@ function Notices({ readOnly }: { readOnly: boolean }): JSX.Element {
       {workInOtherVersions.value.map((work) => (
         <OtherVersion key={work.key} work={work} />
       ))}
-      <OtherTabs />
+      <Submitted />
       {offersSolvingAttempt.value && frame.value?.lab?.solved === false && (
         <Notice
           text="You solved this lab in another attempt. That one goes into the file with all labs."
@@ -124,13 +122,15 @@ function SelectedMigration({ shown }: { shown: Frame }): JSX.Element | null {
 
 function Panels({ shown }: { shown: Frame }): JSX.Element {
   const height = bottomHeight.value;
+  // A new key resets the filters. On a server, another client may have started the lab.
+  const visit = `${departures.value} ${shown.lab?.name ?? ''}`;
   return (
     <div class="panels" style={height === undefined ? {} : { '--bottom-height': `${height}vh` }}>
       <Task lab={shown.lab} hasPool={shown.pool !== undefined} />
       <div class={height === undefined ? 'work fitted' : 'work'}>
         <div class="top">
           <div class="middle">
-            <Nodes frame={shown} />
+            <Nodes key={visit} frame={shown} />
             <div class="infrastructure">
               {shown.networks.length > 0 && <Networks frame={shown} />}
               {(shown.volumes.length > 0 || shown.pool !== undefined) && <Volumes frame={shown} />}
@@ -146,7 +146,7 @@ function Panels({ shown }: { shown: Frame }): JSX.Element {
         <Splitter />
         <div class="bottom">
           <Console />
-          {events.value.length > 0 && <Events />}
+          {events.value.length > 0 && <Events key={visit} />}
         </div>
       </div>
       <ClosedPanels />

@@ -1,18 +1,38 @@
 // The dialog that downloads the work in the open lab, or in all labs.
-import { useSignal } from '@preact/signals';
+import { type Signal, useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { isExam } from '../state/exam';
 import { frame } from '../state/picture';
-import {
-  labsToSubmit,
-  openSolvingAttempt,
-  otherSolvingAttempt,
-  submit,
-  submitCourse,
-} from '../state/session';
-import { recallText } from '../state/storage';
+import { contents, dialog, openSolvingAttempt, otherSolvingAttempt } from '../state/session';
+import { labsToSubmit, otherToSubmit, submit, submitCourse, submitOther } from '../state/submitting';
+import { traineeName } from '../state/trainee';
 import { Dialog } from './dialog';
+import { NameField } from './name_field';
+
+/** Somebody who has not begun as a new trainee would hand in the last one's work. */
+function OwnName({ name }: { name: Signal<string> }): JSX.Element {
+  const owner = contents.value.server ? undefined : traineeName();
+  const isOther = owner !== undefined && owner.toLowerCase() !== name.value.trim().toLowerCase();
+  return (
+    <>
+      <NameField label="Your name" name={name} />
+      {isOther && (
+        <>
+          <p>
+            The work in this browser is that of <b>{owner}</b>.{' '}
+            <button type="button" onClick={() => (dialog.value = 'newTrainee')}>
+              Begin as a new trainee
+            </button>
+          </p>
+          <label class="tick-box">
+            <input type="checkbox" required /> I did this work, and only correct my name
+          </label>
+        </>
+      )}
+    </>
+  );
+}
 
 function Standing(): JSX.Element | null {
   const lab = frame.value?.lab;
@@ -21,6 +41,7 @@ function Standing(): JSX.Element | null {
     return (
       <p>
         <b>The lab is not solved yet.</b>
+        {frame.value?.ticking === true && ' What you have begun will end before it is graded.'}
       </p>
     );
   return (
@@ -34,7 +55,7 @@ function Standing(): JSX.Element | null {
 }
 
 export function Submit({ allLabs }: { allLabs: boolean }): JSX.Element {
-  const trainee = useSignal(recallText('trainee') ?? '');
+  const trainee = useSignal(traineeName() ?? '');
   const count = useMemo(labsToSubmit, []);
   const onSubmit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -52,17 +73,7 @@ export function Submit({ allLabs }: { allLabs: boolean }): JSX.Element {
             `One file can hold all labs that you have worked on, each with ${isExam ? 'its current work' : 'the last attempt that solved it, if there is one'}.`}
         </p>
         {!onlyCourse && <Standing />}
-        <label class="field">
-          Your name
-          <input
-            autofocus
-            required
-            pattern=".*\S.*"
-            maxLength={60}
-            value={trainee}
-            onInput={(event) => (trainee.value = event.currentTarget.value)}
-          />
-        </label>
+        <OwnName name={trainee} />
         <div class="button-row">
           {!onlyCourse && <button class="primary">Download the submission</button>}
           {count > 0 && (
@@ -70,6 +81,27 @@ export function Submit({ allLabs }: { allLabs: boolean }): JSX.Element {
               Download all labs ({count})
             </button>
           )}
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** Work under "Other work" in the course. */
+export function SubmitOther(): JSX.Element {
+  const trainee = useSignal(traineeName() ?? '');
+  const work = otherToSubmit.value;
+  const onSubmit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (work !== undefined) submitOther(work, trainee.value.trim());
+  };
+  return (
+    <Dialog title="Submit other work">
+      <form onSubmit={onSubmit}>
+        <p>Your trainer grades this work in {work?.name} with the version of the lab in which you did it.</p>
+        <OwnName name={trainee} />
+        <div class="button-row">
+          <button class="primary">Download the submission</button>
         </div>
       </form>
     </Dialog>

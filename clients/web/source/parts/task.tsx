@@ -4,6 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Source } from '../connection';
 import type { Check, LabState } from '../snapshot';
 import { isExam } from '../state/exam';
+import { onlyWatches } from '../state/picture';
 import { contents, currentLab, dialog, labs, nextLab, open, opened, reveal } from '../state/session';
 import { focusConsole } from '../state/typed_lines';
 import { isMigrationSandbox } from '../state/watched_migration';
@@ -190,13 +191,13 @@ function LabButtons({ lab }: { lab: LabState }): JSX.Element {
   return (
     <div class="task-foot">
       <LabStatus lab={lab} />
-      <div class="button-row">
+      <fieldset class="button-row" disabled={onlyWatches.value}>
         {!isExam && <HelpButtons lab={lab} />}
         <button disabled={currentLab.value === undefined} onClick={() => (dialog.value = 'restart')}>
           Restart
         </button>
-      </div>
-      <div class="button-row">
+      </fieldset>
+      <fieldset class="button-row" disabled={onlyWatches.value}>
         <button onClick={() => (dialog.value = 'submit')}>
           <Icon name="download" />
           Submit
@@ -209,7 +210,7 @@ function LabButtons({ lab }: { lab: LabState }): JSX.Element {
           Next lab
           <Icon name="arrow" />
         </button>
-      </div>
+      </fieldset>
     </div>
   );
 }
@@ -292,14 +293,14 @@ function Sandbox({ hasPool }: { hasPool: boolean }): JSX.Element {
         {isMigrationSandbox.value ? <MigrationIdeas /> : <Ideas hasPool={hasPool} />}
       </Scroller>
       <div class="task-foot">
-        <div class="button-row">
+        <fieldset class="button-row" disabled={onlyWatches.value}>
           <button disabled={opened.value === undefined} onClick={() => (dialog.value = 'restart')}>
             Restart
           </button>
           <button class="primary" onClick={() => (dialog.value = 'course')}>
             Choose a lab
           </button>
-        </div>
+        </fieldset>
       </div>
     </Panel>
   );

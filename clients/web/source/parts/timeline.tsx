@@ -15,6 +15,10 @@ const TICK_SECONDS = [5, 10, 15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 2
 /** The part of the axis that a character of a label needs, in percent, on a phone and on a small laptop. */
 const PERCENT_PER_CHARACTER = innerWidth < 700 ? 4 : 1.2;
 
+/** Capitals are wider than that. */
+const ROOMY = 1.3;
+const ROOM_FACTOR = 1.12;
+
 interface Axis {
   from: Microseconds;
   to: Microseconds;
@@ -30,14 +34,14 @@ function tickDistance(span: Microseconds): Microseconds {
   return SECOND * (TICK_SECONDS.find((tick) => tick >= seconds) ?? 86400 * Math.ceil(seconds / 86400));
 }
 
-/** The axis grows by whole ticks, so that the bars do not shift with every frame. */
+/** The axis grows by whole ticks, so that the bars do not shift with every frame. It has room after `now`. */
 function axisOf(first: Microseconds, now: Microseconds, spanSeconds: number): Axis {
   const from = Math.max(first, now - spanSeconds * SECOND);
   const distance = tickDistance(now - from);
   return {
     from,
     now,
-    to: from + Math.max(30 * SECOND, distance * (Math.floor((now - from) / distance) + 1)),
+    to: from + Math.max(30 * SECOND, distance * (Math.floor((ROOM_FACTOR * (now - from)) / distance) + 1)),
   };
 }
 
@@ -77,7 +81,14 @@ function spanText({ mark, end }: Span): string {
   return `${clockText(mark.time, 3)} ${mark.text}${place}, ${durationText(end - mark.time)}`;
 }
 
-function Row({ track, axis, nodes }: { track: Track; axis: Axis; nodes: string[] }): JSX.Element {
+interface RowProps {
+  track: Track;
+  axis: Axis;
+  nodes: string[];
+  timeStands: boolean;
+}
+
+function Row({ track, axis, nodes, timeStands }: RowProps): JSX.Element {
   const spans = spansOf(track, axis);
   const outage = spans
     .filter(isOutage)
@@ -93,18 +104,22 @@ function Row({ track, axis, nodes }: { track: Track; axis: Axis; nodes: string[]
         {spans.map((span, at) => {
           const { mark, end } = span;
           const left = percentOf(axis, mark.time);
-          const width = percentOf(axis, end) - left;
           const runsOn = mark.state === 'up' && mark.kind !== 'node' ? mark.node : undefined;
           const label = runsOn ?? mark.text;
+          const labelWidth = (label.length + 1) * PERCENT_PER_CHARACTER;
+          // Auto stops with the last change, so the bar of the present state would have no length.
+          const isPresent = timeStands && mark === track.marks.at(-1) && mark.state !== 'blackout';
+          const width = percentOf(axis, end) - left;
+          const hasLabel = width > labelWidth || (isPresent && ROOMY * labelWidth < 100 - left);
           const owner = nodes.indexOf(mark.kind === 'node' ? mark.name : (mark.node ?? ''));
           return (
             <span
               key={at}
-              class={`span span-${mark.phase === 'setup' ? 'setup' : mark.state} ${owner < 0 ? '' : nodeColour(owner)}`}
+              class={`span span-${mark.phase === 'setup' ? 'setup' : mark.state} ${owner < 0 ? '' : nodeColour(owner)} ${isPresent && width <= labelWidth ? 'span-present' : ''}`}
               style={{ left: `${left}%`, width: `${width}%` }}
               title={mark.meaning === undefined ? spanText(span) : `${spanText(span)}\n${mark.meaning}`}
             >
-              {width > (label.length + 1) * PERCENT_PER_CHARACTER && <span>{label}</span>}
+              {hasLabel && <span>{label}</span>}
             </span>
           );
         })}
@@ -183,7 +198,7 @@ export function Timeline({ frame }: { frame: Frame }): JSX.Element {
           <span class="track-outage">Downtime</span>
         </div>
         {rows.map((track) => (
-          <Row key={keyOf(track)} track={track} axis={axis} nodes={nodes} />
+          <Row key={keyOf(track)} track={track} axis={axis} nodes={nodes} timeStands={!frame.ticking} />
         ))}
         {byKey.size > rows.length && (
           <p class="empty">

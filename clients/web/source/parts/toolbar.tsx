@@ -1,10 +1,12 @@
 // The bar at the top: the course, the clock, undo and saving, with their shortcuts.
+import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Clock, Frame } from '../connection';
 import { clockText } from '../format';
-import { frame as latestFrame } from '../state/picture';
-import { changeClock, dialog, loading, run, saveScenario, step } from '../state/session';
+import { openedForm } from '../state/open_form';
+import { frame as latestFrame, onlyWatches } from '../state/picture';
+import { changeClock, dialog, loading, obstacle, run, saveScenario, step } from '../state/session';
 import { isDark, switchTheme } from '../state/theme';
 import { focusConsole } from '../state/typed_lines';
 import { Icon, type IconName } from './icon';
@@ -16,6 +18,8 @@ const modes: [Clock['mode'], IconName, string, string][] = [
   ['running', 'play', 'Run', 'Time always passes'],
   ['paused', 'pause', 'Pause', 'Time stands (Alt+P)'],
 ];
+
+const isUsable = computed(() => !loading.value && !onlyWatches.value);
 
 function undo(): void {
   void run('undo');
@@ -32,7 +36,9 @@ function onShortcut(event: KeyboardEvent): void {
   // AltGr arrives as Ctrl+Alt, and types characters.
   const action =
     event.altKey && !event.ctrlKey && !event.metaKey && shortcuts[`Key${event.key.toUpperCase()}`];
-  if (!action || dialog.value !== undefined || loading.value) return;
+  if (!action || dialog.value !== undefined || obstacle.value !== undefined || !isUsable.value) return;
+  // The command of a dialog may wait for the clock, so only the clock's keys work behind it.
+  if (openedForm.value !== undefined && (action === undo || action === focusConsole)) return;
   event.preventDefault();
   action();
 }
@@ -51,6 +57,7 @@ function ClockControls({ frame: { clock, time, ticking } }: { frame: Frame }): J
             key={mode}
             title={title}
             aria-pressed={clock.mode === mode}
+            disabled={onlyWatches.value}
             onClick={() => changeClock({ mode })}
           >
             <Icon name={icon} />
@@ -58,13 +65,14 @@ function ClockControls({ frame: { clock, time, ticking } }: { frame: Frame }): J
           </button>
         ))}
       </span>
-      <button title="Run to the next thing that happens (Alt+N)" onClick={step}>
+      <button title="Run to the next thing that happens (Alt+N)" disabled={onlyWatches.value} onClick={step}>
         <Icon name="step" />
         Step
       </button>
       <select
         aria-label="Speed"
         title="Speed"
+        disabled={onlyWatches.value}
         value={clock.jumps ? '' : clock.speed}
         onChange={(event) => changeClock({ speed: Number(event.currentTarget.value) })}
       >
@@ -98,13 +106,13 @@ export function Toolbar({ frame }: { frame: Frame | undefined }): JSX.Element {
       </div>
       {frame !== undefined && <ClockControls frame={frame} />}
       <div class="toolbar-group">
-        <button title="Take back the last change (Alt+Z)" disabled={loading.value} onClick={undo}>
+        <button title="Take back the last change (Alt+Z)" disabled={!isUsable.value} onClick={undo}>
           <Icon name="undo" />
           Undo
         </button>
         <button
           title="Download a scenario that repeats everything so far"
-          disabled={loading.value}
+          disabled={!isUsable.value}
           onClick={() => saveScenario()}
         >
           <Icon name="download" />

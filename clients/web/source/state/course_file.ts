@@ -1,27 +1,38 @@
-// One file with the submissions for all labs. sim/labs/course_submission.c reads it.
+// One file with the submissions for several labs. sim/labs/course_submission.c reads it.
 import type { Attempt, Source } from '../connection';
 import { errorText } from '../format';
-import { savedWork, solvingAttempt } from './progress';
+import { isExam } from './exam';
+import { isSetAside, otherWork, savedWork, solvingAttempt, type Work } from './progress';
+import { linesOf } from './work_text';
 
-/** For each lab with commands, the last attempt that solved it, or else the current work. */
+export function attemptOf({ name, text, solved }: Work): Attempt {
+  return { lab: name, work: text, solved: solved === true };
+}
+
+/**
+ * For each lab with commands, the last attempt that solved it, or else the current work. The store of an
+ * examination has nothing of other pages, so its work in the versions before a correction is included.
+ */
 export function attemptsToSubmit(sources: Source[]): Attempt[] {
   const isRenamed = (lab: Source): boolean =>
     lab.earlier === true && sources.some((other) => !other.earlier && other.digest === lab.digest);
-  return sources
+  const inOwnLabs = sources
     .filter((source) => source.kind === 'lab' && !isRenamed(source))
-    .flatMap((source) => {
+    .map((source): Attempt => {
       const solving = solvingAttempt(source, sources);
       const work = (solving ?? savedWork(source, sources))?.text ?? '';
-      // sim/browser/page_work.c begins the line of each command with one of these signs.
-      return /^[>+]/m.test(work) ? { source, work, solved: solving !== undefined } : [];
+      return { lab: source.name, source, work, solved: solving !== undefined };
     });
+  const others = isExam ? otherWork(sources).filter((work) => work.kind === 'lab' && !isSetAside(work)) : [];
+  return [...inOwnLabs, ...others.map(attemptOf)].filter(({ work }) => linesOf(work).length > 0);
 }
 
 export interface CourseFile {
+  /** Empty if there is no lab. */
   text: string;
   labs: number;
-  /** A sentence for each lab that could not be put into the file. */
-  leftOut: string[];
+  /** The attempts that could not be put into the file, each with a sentence. */
+  leftOut: { attempt: Attempt; reason: string }[];
 }
 
 export async function courseFile(
@@ -30,14 +41,15 @@ export async function courseFile(
   submissionOf: (attempt: Attempt) => Promise<string>,
 ): Promise<CourseFile> {
   const parts: string[] = [];
-  const leftOut: string[] = [];
+  const leftOut: CourseFile['leftOut'] = [];
   for (const attempt of attempts) {
     try {
       parts.push(await submissionOf(attempt));
     } catch (error) {
-      leftOut.push(`"${attempt.source.title}" is not in the file: ${errorText(error)}`);
+      const reason = `"${attempt.source?.title ?? attempt.lab}" is not in the file: ${errorText(error)}`;
+      leftOut.push({ attempt, reason });
     }
   }
   const heading = `wsfcsim course 1\ntrainee: ${trainee}\nlabs: ${parts.length}\n`;
-  return { text: [heading, ...parts].join('\n'), labs: parts.length, leftOut };
+  return { text: parts.length > 0 ? [heading, ...parts].join('\n') : '', labs: parts.length, leftOut };
 }

@@ -1,47 +1,57 @@
 // The files that a trainer has dropped, and their grades. Nothing of it is stored or sent.
 import { computed, signal } from '@preact/signals';
+import { errorText } from '../format';
 import { embedded, workerAddress } from '../worker/embedded';
 import type { Grades, GradingJob } from '../worker/grader';
 import { prepareFiles } from '../worker/sent_file';
+import { type ClassFile, type ClassFiles, droppedFiles, withFiles } from './class_files';
 import { isExam } from './exam';
 import { contents, dialog } from './session';
 
 export const canGrade = computed(() => !isExam && !contents.value.server);
-export const classFiles = signal<[path: string, file: File][]>([]);
+const NO_FILES: ClassFiles = { files: [], replaced: [] };
+export const classFiles = signal(NO_FILES);
 export const grading = signal<{ done?: number; grades?: Grades; failure?: string }>({});
 let worker: Worker | undefined;
+let lastAddition = Promise.resolve();
 
 export function clearClass(): void {
   worker?.terminate();
-  classFiles.value = [];
+  classFiles.value = NO_FILES;
   grading.value = {};
 }
 
+async function prepare(files: ClassFile[]): Promise<GradingJob['files']> {
+  const sent = await prepareFiles(files.map(([, file]) => file));
+  return sent.map((one, at) => [files[at]?.[0] ?? '', one]);
+}
+
 /** Grades all files again, because a new one may be the lab of the others. */
-export function addToClass(added: File[]): void {
-  const files = new Map(classFiles.value);
-  for (const file of added) {
-    const path = file.webkitRelativePath || file.name;
-    // A lab replaces its earlier copy, but two trainees may choose the same name for their files.
-    let free = path;
-    for (let number = 2; files.has(free) && !/\.scn$/i.test(path); number++) free = `${path} (${number})`;
-    if (!/(^|\/)\./.test(path)) files.set(free, file);
-  }
-  clearClass();
-  classFiles.value = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
+async function gradeWith(added: ClassFile[]): Promise<void> {
+  const { files, replaced } = (classFiles.value = await withFiles(classFiles.value, added));
+  worker?.terminate();
   grading.value = { done: 0 };
   const started = (worker = new Worker(workerAddress()));
-  worker.addEventListener('error', () => (grading.value = { failure: 'The simulator did not start.' }));
-  worker.addEventListener('message', ({ data }: MessageEvent<typeof grading.value>) => {
+  started.addEventListener('error', () => (grading.value = { failure: 'The simulator did not start.' }));
+  started.addEventListener('message', ({ data }: MessageEvent<typeof grading.value>) => {
     grading.value = data;
-    if (data.done === undefined) worker?.terminate();
+    if (data.done === undefined) started.terminate();
   });
-  const labs = contents.value.sources.filter((source) => source.kind === 'lab');
-  const [module, chosen] = [embedded('engine'), classFiles.value];
-  void prepareFiles(chosen.map(([, file]) => file)).then((sent) => {
-    const files = sent.map((one, at): GradingJob['files'][number] => [chosen[at]?.[0] ?? '', one]);
-    started.postMessage({ module, labs, files } satisfies GradingJob);
-  });
+  started.postMessage({
+    module: embedded('engine'),
+    labs: contents.value.sources.filter((source) => source.kind === 'lab'),
+    files: await prepare(files),
+    replaced: await Promise.all(replaced.map(prepare)),
+  } satisfies GradingJob);
+}
+
+export function addToClass(added: ClassFile[] | Promise<ClassFile[]>): void {
+  grading.value = { done: 0 };
+  lastAddition = lastAddition
+    .then(async () => gradeWith(await added))
+    .catch((error: unknown) => {
+      grading.value = { failure: `${errorText(error)} Use "Choose a folder" or "Choose files".` };
+    });
 }
 
 export function acceptDroppedFiles(): void {
@@ -51,6 +61,6 @@ export function acceptDroppedFiles(): void {
       event.preventDefault();
       if (type === 'dragover') return;
       dialog.value = 'grading';
-      addToClass([...event.dataTransfer.files]);
+      addToClass(droppedFiles(event.dataTransfer));
     });
 }

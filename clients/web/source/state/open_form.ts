@@ -2,9 +2,10 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { Answer } from '../connection';
 import type { Form } from '../snapshot';
+import { withCommandsToCome } from './commands_to_come';
 import { addEntry } from './console_log';
 import { formRequest, frame, problem, refresh } from './picture';
-import { runForAnswer } from './session';
+import { departures, runForAnswer } from './session';
 
 export interface OpenForm {
   name: string;
@@ -49,6 +50,8 @@ export function closeForm(): void {
   show(undefined);
 }
 
+departures.subscribe(closeForm);
+
 // An updating run takes long, and is seen on the nodes, which its dialog would cover.
 const isUpdating = computed(() => frame.value?.cluster?.updating === true);
 effect(() => {
@@ -82,8 +85,13 @@ async function runLines(started: OpenForm, { lines, reports }: Form): Promise<vo
     if (isOpen) show(current);
   };
   update({ phase: 'running', answers: [] });
+  const departuresBefore = departures.value;
   for (const [at, line] of lines.entries()) {
-    const answer = await runForAnswer(line);
+    const answer = await withCommandsToCome(
+      () => at + 1 < lines.length,
+      () => runForAnswer(line, at > 0),
+    );
+    if (departures.value !== departuresBefore) return; // the rest is not meant for another cluster
     update({ answers: [...current.answers, { ...answer, line }] });
     if (answer.result === 'done') continue;
     if (at + 1 < lines.length)

@@ -29,6 +29,9 @@ export const problem = signal<string | undefined>(undefined);
 /** Why a server sends no frames. */
 export const outage = signal<string | undefined>(undefined);
 
+/** Whether the page may only watch a server. */
+export const onlyWatches = computed(() => frame.value?.readOnly === true);
+
 /** The selected object, or else the cluster. */
 export const inspected = computed<ObjectName>(
   () => selection.value ?? { kind: 'cluster', name: frame.value?.cluster?.name ?? '' },

@@ -2,22 +2,35 @@
 import { signal } from '@preact/signals';
 import type { Clock, Source } from '../connection';
 import { isText, keep, keptAt, keptKeys, recall, recallList, recallText } from './storage';
+import { digestOf } from './work_text';
 
-export const solvedLabs = signal(new Set(recallList('solved', isText)));
+/** The names of solved labs of the built-in course. They stay solved when a release changes them. */
+const ticks = signal(new Set(recallList('solved', isText)));
+/** The keys of the labs that were solved since the page was loaded. */
+const newlySolved = signal(new Set<string>());
 
-export function markSolved(name: string): void {
-  if (solvedLabs.peek().has(name)) return;
+export function tick(name: string): void {
+  if (ticks.peek().has(name)) return;
   // Another tab may have solved a lab meanwhile.
   const names = [...recallList('solved', isText), name];
-  solvedLabs.value = new Set(names);
+  ticks.value = new Set(names);
   keep('solved', names);
 }
 
-/** A lab that was renamed is solved if its earlier version is. */
-export function isSolved(lab: Source, sources: Source[]): boolean {
+/** A lab that was renamed has the tick of its earlier version. */
+function hasTick(lab: Source, sources: Source[]): boolean {
   const isSameLab = (other: Source): boolean =>
     other === lab || (other.earlier === true && other.digest === lab.digest);
-  return lab.kind === 'lab' && sources.some((other) => isSameLab(other) && solvedLabs.value.has(other.name));
+  return sources.some((other) => isSameLab(other) && ticks.value.has(other.name));
+}
+
+/** Two courses can each have a lab1, so a trainer's lab needs an attempt that solved this version. */
+export function isSolved(lab: Source, sources: Source[]): boolean {
+  return (
+    (lab.builtIn === true && hasTick(lab, sources)) ||
+    newlySolved.value.has(sourceKey(lab)) ||
+    (lab.kind === 'lab' && solvingAttempt(lab, sources) !== undefined)
+  );
 }
 
 // --- keys ---
@@ -25,6 +38,7 @@ export function isSolved(lab: Source, sources: Source[]): boolean {
 // the version, so a search goes by the digest inside the work, and not by the key.
 
 const WORK = 'work:';
+const SOLVING = 'solving:';
 const SET_ASIDE = 'aside-';
 
 /** All local files share one storage, and two of them can have different labs of the same name. */
@@ -58,10 +72,12 @@ export function sourceOfKey(key: string, sources: Source[]): Source | undefined 
 
 export interface Work extends Place {
   text: string;
+  /** It is the last attempt that solved its lab. */
+  solved?: true;
 }
 
-function places(): Place[] {
-  return keptKeys().flatMap((key) => (key.startsWith(WORK) ? placeOf(key.slice(WORK.length)) : []));
+function places(prefix = WORK): Place[] {
+  return keptKeys().flatMap((key) => (key.startsWith(prefix) ? placeOf(key.slice(prefix.length)) : []));
 }
 
 function workAt(place: Place | undefined): Work | undefined {
@@ -69,7 +85,22 @@ function workAt(place: Place | undefined): Work | undefined {
   return place && text !== undefined ? { ...place, text } : undefined;
 }
 
-function isSetAside(place: Place): boolean {
+function solvingAt(place: Place | undefined): Work | undefined {
+  const text = place && recallText(SOLVING + place.key);
+  return place && text !== undefined ? { ...place, text, solved: true } : undefined;
+}
+
+/** The key under which the console and the clock of this work are kept. */
+export function sideKey(work: Work): string {
+  return work.solved ? SOLVING + work.key : work.key;
+}
+
+/** Everything in the store, also of other pages. Solving attempts come first. */
+export function allWork(): Work[] {
+  return [...places(SOLVING).map(solvingAt), ...places().map(workAt)].filter((work) => work !== undefined);
+}
+
+export function isSetAside(place: Place): boolean {
   return place.key.startsWith(`${place.kind}:${place.name}:${SET_ASIDE}`);
 }
 
@@ -79,8 +110,7 @@ function belongsTo(place: Place, source: Source, sources: Source[]): boolean {
   if (place.kind !== source.kind || isSetAside(place)) return false;
   if (!hasName(source, place) && sources.some((other) => !other.earlier && hasName(other, place)))
     return false;
-  // sim/browser/page_work.c begins the second line with the digest.
-  return /\n(\w+) /.exec(workAt(place)?.text ?? '')?.[1] === source.digest;
+  return digestOf((workAt(place) ?? solvingAt(place))?.text ?? '') === source.digest;
 }
 
 /** The newest entry counts, also if it is the empty one of a restart. */
@@ -105,7 +135,7 @@ export function otherWork(sources: Source[]): OtherWork[] {
     const work = source.earlier && savedWork(source, sources);
     return work && !isContinued(work, current) ? { ...work, source } : [];
   });
-  const withoutLab = places().flatMap((place) => workAt(place) ?? []);
+  const withoutLab = allWork().filter((work) => work.solved ?? solvingAt(work) === undefined);
   return [...inEarlierLabs, ...withoutLab.filter((work) => !isContinued(work, sources))];
 }
 
@@ -136,32 +166,39 @@ export function savedAt(source: Source): number {
 }
 
 export function solvingKey(source: Source): string {
-  return `solving:${sourceKey(source)}`;
+  return SOLVING + sourceKey(source);
 }
 
 export function saveSolvingAttempt(source: Source, work: string): void {
   keep(solvingKey(source), work);
+  if (!newlySolved.peek().has(sourceKey(source)))
+    newlySolved.value = new Set(newlySolved.peek()).add(sourceKey(source));
 }
 
 /** The last work that solved the lab, also under its earlier name. */
 export function solvingAttempt(lab: Source, sources: Source[]): Work | undefined {
-  for (const source of [lab, ...sources.filter((other) => other.earlier && other.digest === lab.digest)]) {
-    const text = recallText(solvingKey(source));
-    if (text !== undefined) return { key: solvingKey(source), kind: lab.kind, name: lab.name, text };
-  }
-  // Release 0.2.0 kept only the last attempt at a solved lab.
-  const last = isSolved(lab, sources) ? savedWork(lab, sources) : undefined;
+  const stored =
+    solvingAt(placeOf(sourceKey(lab))) ??
+    solvingAt(
+      places(SOLVING).find((place) => place.key.endsWith(`:${lab.digest}`) && belongsTo(place, lab, sources)),
+    );
+  if (stored !== undefined) return stored;
+  // Release 0.2.0 kept only the last attempt at a solved lab, and a tick for any lab.
+  const last = hasTick(lab, sources) ? savedWork(lab, sources) : undefined;
   return last?.text.startsWith('wsfcsim work 1 ') === true ? last : undefined;
 }
 
 /** Keeps work where new work does not replace it. */
-export function setWorkAside(work: Work): void {
-  const time = keptAt(WORK + work.key) || keptAt(work.key); // the key of a solving attempt is complete
-  keep(`${WORK}${work.kind}:${work.name}:${SET_ASIDE}${time}`, work.text);
+export function setWorkAside({ kind, name, text }: Pick<Work, 'kind' | 'name' | 'text'>): void {
+  if (places().some((place) => isSetAside(place) && workAt(place)?.text === text)) return;
+  const keyAt = (time: number): string => `${WORK}${kind}:${name}:${SET_ASIDE}${time}`;
+  let time = Date.now();
+  while (keptAt(keyAt(time)) > 0) time++;
+  keep(keyAt(time), text);
 }
 
 export function savedClock(work: Work): Clock | undefined {
-  const { mode, speed } = (recall(`clock:${work.key}`) ?? {}) as Partial<Clock>;
+  const { mode, speed } = (recall(`clock:${sideKey(work)}`) ?? {}) as Partial<Clock>;
   // A clock that was left running would change the cluster before the trainee has looked at it.
   return typeof speed === 'number' && speed > 0
     ? { mode: mode === 'auto' ? mode : 'paused', speed }

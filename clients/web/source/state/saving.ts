@@ -1,9 +1,7 @@
-// Saves the work of this tab. The last attempt that solved a lab is kept beside the current work, so that
-// neither a restart nor another tab can lose it.
-import { signal } from '@preact/signals';
+// Saves the work of this tab. A lab or sandbox belongs to the tab that opened it last, and the others stop.
+// The last attempt that solved a lab is kept beside the current work, so that a restart cannot lose it.
 import type { Clock, Source } from '../connection';
 import { storeEntries } from './console_log';
-import { otherTabs } from './other_tabs';
 import {
   saveClock,
   savedAt,
@@ -11,22 +9,31 @@ import {
   saveSolvingAttempt,
   saveWork,
   setWorkAside,
-  solvingAttempt,
   solvingKey,
   sourceKey,
 } from './progress';
+import { keep, recall } from './storage';
+import { commandsOf } from './work_text';
 
-/** What this tab did when it found the work of another tab in the storage. */
-export const conflict = signal<'replaced' | 'set aside' | undefined>(undefined);
+const thisTab = Math.random();
 
 /** The work that this tab last loaded or saved, and the time of the stored work that it knows. */
 let known = { work: '', at: 0 };
 let solving: { work: string; isStored: boolean } | undefined;
 
-export function beginSaving(source: Source, work: string): void {
-  known = { work, at: savedAt(source) };
+/** Call this before the stored work is read. Returns the time of that work. */
+export function takeOver(source: Source): number {
+  keep(`tab:${sourceKey(source)}`, thisTab);
+  return savedAt(source);
+}
+
+export function isInOtherTab(source: Source): boolean {
+  return (recall(`tab:${sourceKey(source)}`) ?? thisTab) !== thisTab;
+}
+
+export function beginSaving(work: string, at: number): void {
+  known = { work, at };
   solving = undefined;
-  conflict.value = undefined;
 }
 
 function storeSolvingAttempt(source: Source): void {
@@ -38,33 +45,36 @@ function storeSolvingAttempt(source: Source): void {
 
 /** Call this with the work of each frame that shows the lab solved. After the first, `store` writes it. */
 export function noteSolvingWork(source: Source, work: string): void {
-  if (solving?.work === work) return;
+  if (solving?.work === work || isInOtherTab(source)) return;
   const isFirst = solving === undefined;
   solving = { work, isStored: false };
   if (isFirst) storeSolvingAttempt(source);
 }
 
-function holdsSolvingAttempt(source: Source, sources: Source[]): boolean {
-  const attempt = solvingAttempt(source, sources);
-  return attempt !== undefined && attempt.text === savedWork(source, sources)?.text;
+/** Tabs hear of each other with a delay, and those of earlier releases do not stop. */
+function keepUnknownWork(source: Source, sources: Source[]): void {
+  const stored = savedAt(source) === known.at ? undefined : savedWork(source, sources);
+  if (stored !== undefined && commandsOf(stored.text) !== commandsOf(known.work)) setWorkAside(stored);
+}
+
+/** Discards the current work, as a restart does. */
+export function discard(source: Source, sources: Source[]): void {
+  keepUnknownWork(source, sources);
+  saveWork(source, undefined);
+  known.at = savedAt(source);
 }
 
 export function store(source: Source, sources: Source[], work: string, clock: Clock | undefined): void {
-  const changedElsewhere = savedAt(source) !== known.at;
-  const isUnchanged = work === known.work;
-  const wouldReplaceSolution = work !== solving?.work && holdsSolvingAttempt(source, sources);
-  storeSolvingAttempt(source);
-  known.work = work;
-  if (isUnchanged && (changedElsewhere || conflict.peek() === 'set aside')) return;
-  if (wouldReplaceSolution && (changedElsewhere || otherTabs.peek().size > 0)) {
-    setWorkAside({ key: sourceKey(source), kind: source.kind, name: source.name, text: work });
-    conflict.value = 'set aside';
+  if (isInOtherTab(source)) {
+    if (commandsOf(work) !== commandsOf(known.work)) setWorkAside({ ...source, text: work });
+    known.work = work;
     return;
   }
+  if (work === known.work && savedWork(source, sources) === undefined) return; // it was only looked at
+  storeSolvingAttempt(source);
+  keepUnknownWork(source, sources);
   saveWork(source, work);
   saveClock(source, clock);
   storeEntries(sourceKey(source));
-  known.at = savedAt(source);
-  if (changedElsewhere) conflict.value = 'replaced';
-  else if (conflict.peek() === 'set aside') conflict.value = undefined;
+  known = { work, at: savedAt(source) };
 }

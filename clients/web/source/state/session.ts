@@ -1,38 +1,58 @@
 // What the trainee does: opens a lab or a sandbox, runs commands, and saves the results.
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
-import type { Answer, Clock, Completion, Connection, Contents, Source } from '../connection';
+import type { Answer, Attempt, Clock, Completion, Connection, Contents, Source } from '../connection';
 import { errorText } from '../format';
-import { addEntry, entries, recallEntries, RunningEntry } from './console_log';
-import { attemptsToSubmit, courseFile } from './course_file';
+import { commandsAreToCome, withCommandsToCome } from './commands_to_come';
+import { entries, recallEntries, RunningEntry } from './console_log';
+import { attemptOf } from './course_file';
 import { download } from './download';
 import { linkedName, linkedSource, showLink } from './lab_link';
 import { FIRST_CLOCK, FIRST_LINE, isAboutMigration } from './migration_sandbox';
-import { announceOpened, watchOtherTabs } from './other_tabs';
 import { frame, problem, refresh, selection, watch } from './picture';
 import {
-  markSolved,
   type OtherWork,
   savedClock,
   savedWork,
   saveSolvingAttempt,
-  saveWork,
   setWorkAside,
+  sideKey,
   solvingAttempt,
   sourceKey,
   sourceOfKey,
+  tick,
   unnoticedWork,
   type Work,
 } from './progress';
-import { beginSaving, noteSolvingWork, store } from './saving';
-import { keep, recallText, watchForNewTrainee } from './storage';
+import { beginSaving, discard, isInOtherTab, noteSolvingWork, store, takeOver } from './saving';
+import { keep, recallText, watchOtherTabs } from './storage';
+import { mustAskWhoIsThere, plainText } from './trainee';
+import { hasHelp, typedLinesOf } from './work_text';
 
 export const contents = signal<Contents>({ version: '', server: false, sources: [] });
 /** What was opened in this page. On a server, the cluster may have come from elsewhere. */
 export const opened = signal<Source | undefined>(undefined);
 export const loading = signal(true);
 export const dialog = signal<
-  'course' | 'submit' | 'submitAll' | 'restart' | 'solution' | 'help' | 'grading' | 'newTrainee' | undefined
+  | 'course'
+  | 'submit'
+  | 'submitAll'
+  | 'submitOther'
+  | 'fileText'
+  | 'leaveLab'
+  | 'stillRunning'
+  | 'restart'
+  | 'solution'
+  | 'help'
+  | 'grading'
+  | 'newTrainee'
+  | undefined
 >(undefined);
+/** Why nobody can work in this tab. Its dialog is shown whenever no other one is. */
+export const obstacle = signal<'whoIsThere' | 'inOtherTab' | undefined>(undefined);
+/** Grows when the page leaves a lab or sandbox, and when another tab takes it over. */
+export const departures = signal(0);
+/** What a server will open once the work in its lab is saved. */
+export const wanted = signal<Source | undefined>(undefined);
 /** The number of commands that have not ended. */
 export const running = signal(0);
 /** Work in other versions of what is open, about which the page shows notices. */
@@ -53,7 +73,7 @@ export const nextLab = computed(
 
 let connection: Connection;
 
-async function attempt(action: () => Promise<unknown>): Promise<void> {
+export async function attempt(action: () => Promise<unknown>): Promise<void> {
   try {
     await action();
   } catch (error) {
@@ -67,46 +87,66 @@ export function workIn(source: Source): Work | undefined {
 }
 
 export function downloadWork(work: Work): void {
-  download(`${work.name}-earlier-work.txt`, work.text);
+  download(`${work.name}-earlier-work.txt`, plainText(work.name, work.text));
 }
 
-function save(): void {
+function storeWork(): void {
   const source = opened.peek();
-  if (source === undefined || loading.peek() || connection.work === undefined) return;
-  if (entries.peek().length === 0 && workIn(source) === undefined) return; // it was only looked at
-  store(source, contents.peek().sources, connection.work(), frame.peek()?.clock);
+  if (source !== undefined && connection.work !== undefined)
+    store(source, contents.peek().sources, connection.work(), frame.peek()?.clock);
 }
 
-async function load(source: Source, work: Work | undefined): Promise<void> {
-  const firstClock = isAboutMigration(source) ? FIRST_CLOCK : undefined;
-  // Otherwise new work would replace the solving attempt of 0.2.0.
+export function save(): void {
+  if (!loading.peek()) storeWork();
+}
+
+/** The attempt whose help counts for the next one. */
+function earlierAttempt(source: Source): Attempt | undefined {
   const solving = solvingAttempt(source, contents.value.sources);
-  if (solving !== undefined && solving.key === workIn(source)?.key) saveSolvingAttempt(source, solving.text);
+  const current = workIn(source);
+  // Otherwise new work would replace the solving attempt of 0.2.0.
+  if (solving !== undefined && !solving.solved) saveSolvingAttempt(source, solving.text);
+  return solving ? attemptOf({ ...solving, solved: true }) : current && attemptOf(current);
+}
+
+/** Returns the work that was continued. */
+async function loadWork(source: Source, work: Work | undefined): Promise<Work | undefined> {
+  const firstClock = isAboutMigration(source) ? FIRST_CLOCK : undefined;
+  const earlier = earlierAttempt(source);
   try {
-    const message = await connection.load(source, work?.text, work ? savedClock(work) : firstClock);
+    const message = await connection.load(source, work?.text, work ? savedClock(work) : firstClock, earlier);
     if (work !== undefined && message !== '') {
       setWorkAside(work);
       problem.value = `${message} The course keeps the original under "Other work".`;
     }
+    return work;
   } catch (error) {
     if (work === undefined) throw error;
-    await connection.load(source, undefined, firstClock);
+    await connection.load(source, undefined, firstClock, earlier);
     setWorkAside(work);
     downloadWork(work);
     problem.value = `Your earlier work could not be continued, and was saved as a file. The course lists it too. ${errorText(error)}`;
-    work = undefined;
+    return undefined;
   }
+}
+
+async function load(source: Source, findWork: () => Work | undefined): Promise<void> {
+  const { server, sources } = contents.value;
+  const storedAt = takeOver(source);
+  const work = await loadWork(source, findWork());
   batch(() => {
     opened.value = source;
     selection.value = undefined;
+    obstacle.value = undefined;
     if (work === undefined) entries.value = [];
-    else recallEntries(work.key);
-    if (!contents.value.server) workInOtherVersions.value = unnoticedWork(source, contents.value.sources);
+    else recallEntries(sideKey(work));
+    if (!server) workInOtherVersions.value = unnoticedWork(source, sources);
   });
-  if (contents.value.server) return;
-  if (work === undefined) saveWork(source, undefined);
-  beginSaving(source, connection.work?.() ?? '');
-  announceOpened(sourceKey(source));
+  if (server) return;
+  const loaded = connection.work?.() ?? '';
+  beginSaving(loaded, storedAt);
+  if (work === undefined && hasHelp(loaded) && workIn(source) !== undefined) storeWork();
+  else if (work === undefined) discard(source, sources);
   showLink(source);
   if (work === undefined && isAboutMigration(source)) await run(FIRST_LINE);
 }
@@ -115,6 +155,7 @@ let lastOpening = Promise.resolve();
 
 /** `findWork` is called when earlier loads have ended. */
 function openWith(source: Source, findWork: () => Work | undefined): Promise<void> {
+  departures.value++;
   save();
   batch(() => {
     dialog.value = undefined;
@@ -124,18 +165,59 @@ function openWith(source: Source, findWork: () => Work | undefined): Promise<voi
   keep('opened', sourceKey(source));
   // The course can be used while a cluster is built. Two loads at once could save work under the wrong name.
   const opening = lastOpening.then(async () => {
-    await attempt(() => load(source, findWork()));
+    if (running.value > 0) await refresh().then(storeWork); // the simulator may not have reported the command yet
+    await attempt(() => load(source, findWork));
     if (opening !== lastOpening) return;
     offersSolvingAttempt.value = workIn(source) !== undefined && otherSolvingAttempt() !== undefined;
     loading.value = false;
+    followOtherTabs();
   });
   lastOpening = opening;
   return opening;
 }
 
-/** Continues the earlier work in this source, unless `afresh`. */
-export function open(source: Source, afresh = false): Promise<void> {
-  return openWith(source, () => (afresh || contents.value.server ? undefined : workIn(source)));
+/** Opens the source at its beginning. */
+export function replaceCluster(source: Source): Promise<void> {
+  return openWith(source, () => undefined);
+}
+
+/** A server has only the work in its open lab, so that must be saved first. */
+function askToLeave(source: Source): void {
+  wanted.value = source;
+  dialog.value = 'leaveLab';
+}
+
+let postponed: (() => unknown) | undefined;
+
+/** Asks first if `action` would leave commands of an unsolved lab undone. They might also be an endless loop. */
+export function afterCommands<Result>(action: () => Result): Result | undefined {
+  if (!commandsAreToCome() || frame.value?.lab?.solved !== false || !canSkipWait()) return action();
+  postponed = action;
+  dialog.value = 'stillRunning';
+  return undefined;
+}
+
+/** Answers that question. Closing its dialog ends the finishing. */
+export async function goOn(how: 'after finishing' | 'at once'): Promise<void> {
+  const isAsked = (): boolean => dialog.value === 'stillRunning';
+  while (how === 'after finishing' && isAsked() && commandsAreToCome())
+    await attempt(async () => connection.skipWait?.());
+  if (isAsked()) postponed?.();
+}
+
+/** Continues the earlier work in this source. */
+export async function open(source: Source): Promise<void> {
+  if (!contents.value.server) return afterCommands(() => openWith(source, () => workIn(source)));
+  await refresh();
+  if (frame.value?.lab?.hasWork !== true) return replaceCluster(source);
+  if (source === currentLab.value) dialog.value = undefined;
+  else askToLeave(source);
+}
+
+/** Discards the current work, but never the attempt that solved the lab. */
+export function restart(source: Source): void {
+  if (contents.value.server && frame.value?.lab?.solved === true) askToLeave(source);
+  else void replaceCluster(source);
 }
 
 /** The attempt that solved the open lab, if the open one does not. */
@@ -162,7 +244,7 @@ export function openSolvingAttempt(): void {
 /** A frame and the work come from the simulator together, so the work is that of this frame. */
 function noteSolved(name: string): void {
   const source = opened.value;
-  markSolved(name);
+  if (currentLab.value?.builtIn) tick(name);
   if (source?.name === name && connection.work !== undefined) noteSolvingWork(source, connection.work());
 }
 
@@ -170,13 +252,36 @@ function noteSolved(name: string): void {
 function openLinked(sources: Source[]): Promise<void> | undefined {
   const name = linkedName();
   const linked = name === undefined ? undefined : linkedSource(name, sources);
-  const wanted = linked ?? sourceOfKey(recallText('opened') ?? '', sources);
-  const first = wanted ?? sources.find((source) => source.kind === 'scenario');
+  const chosen = linked ?? sourceOfKey(recallText('opened') ?? '', sources);
+  const first = chosen ?? sources.find((source) => source.kind === 'scenario');
   const opening = first && open(first);
   if (name !== undefined && linked === undefined)
     problem.value = `The link names "${name}", but this page has no such lab.`;
-  else if (wanted === undefined && labs.value.length > 0) dialog.value = 'course';
+  else if (chosen === undefined && labs.value.length > 0) dialog.value = 'course';
   return opening;
+}
+
+/** Stops this tab if another one has opened its lab or sandbox. */
+function followOtherTabs(): void {
+  const source = opened.value;
+  if (source === undefined || loading.value || obstacle.value !== undefined) return;
+  if (contents.value.server || !isInOtherTab(source)) return;
+  batch(() => {
+    obstacle.value = 'inOtherTab';
+    departures.value++;
+    if (dialog.value === 'submit' || dialog.value === 'restart' || dialog.value === 'solution')
+      dialog.value = undefined;
+  });
+  changeClock({ mode: 'paused' });
+  interrupt();
+}
+
+/** The person at the computer owns the stored work. */
+export function admitTrainee(): Promise<void> | undefined {
+  const { sources } = contents.value;
+  obstacle.value = undefined;
+  addEventListener('hashchange', () => void openLinked(sources));
+  return openLinked(sources);
 }
 
 /** Waits for nothing before it opens the first cluster, because opening closes the user's dialog. */
@@ -194,13 +299,13 @@ export async function begin(pageContents: Contents, simulator: Connection): Prom
     return;
   }
   addEventListener('pagehide', save);
-  setInterval(() => {
-    if (frame.peek()?.ticking === true) save();
-  }, 2000);
-  addEventListener('hashchange', () => void openLinked(pageContents.sources));
-  watchOtherTabs();
-  watchForNewTrainee();
-  await openLinked(pageContents.sources);
+  const isTicking = computed(() => frame.value?.ticking === true);
+  setInterval(() => isTicking.value && save(), 2000);
+  isTicking.subscribe(save);
+  watchOtherTabs(followOtherTabs);
+  if (!mustAskWhoIsThere()) return admitTrainee();
+  obstacle.value = 'whoIsThere';
+  loading.value = false;
 }
 
 /** Shows a command and its answer in the console. `summary` stands for its output if it succeeds. */
@@ -226,15 +331,18 @@ async function show(
   return answer;
 }
 
-/** Runs a single command, as the menus and dialogs send it. */
-export function runForAnswer(line: string, summary?: string): Promise<Answer> {
-  return show(line, () => connection.run(line), summary);
+/** Runs a command of a dialog. One undo takes it back with those for which `isNext` is true. */
+export function runForAnswer(line: string, isNext: boolean): Promise<Answer> {
+  return show(line, () => connection.run(line, isNext));
 }
 
 export async function runTyped(text: string): Promise<Answer['result']> {
   const start = (entry: RunningEntry): Promise<Answer> =>
     connection.type?.(text, (output) => entry.print(output)) ?? connection.run(text);
-  return (await show(text, start)).result;
+  // A single cmdlet becomes several commands only for a list or a wildcard.
+  const mayHaveMore = (): boolean =>
+    /[|;{(,*$\n]/.test(text) && typedLinesOf(connection.work?.() ?? '').at(-1) !== text;
+  return (await withCommandsToCome(mayHaveMore, () => show(text, start))).result;
 }
 
 /** If the simulator cannot tell, running the text shows why. */
@@ -243,7 +351,7 @@ export async function isIncomplete(text: string): Promise<boolean> {
 }
 
 export async function run(line: string, summary?: string): Promise<Answer['result']> {
-  return (await runForAnswer(line, summary)).result;
+  return (await show(line, () => connection.run(line), summary)).result;
 }
 
 export function reveal(word: 'hint' | 'solution'): Promise<unknown> {
@@ -282,41 +390,10 @@ export function saveScenario(name = `${opened.value?.name ?? 'cluster'}.scn`): v
   });
 }
 
-export function submit(trainee: string): void {
-  keep('trainee', trainee);
-  dialog.value = undefined;
-  void attempt(async () => {
-    download(`${frame.value?.lab?.name ?? 'lab'}-${trainee}.txt`, await connection.submission(trainee));
-    addEntry({
-      result: 'done',
-      text: 'The submission is in your downloads. Give that file to your trainer.',
-    });
-  });
+export function submission(trainee: string): Promise<string> {
+  return connection.submission(trainee);
 }
 
-/** A server keeps the work of only one lab. */
-export function labsToSubmit(): number {
-  save();
-  return contents.value.server ? 0 : attemptsToSubmit(contents.value.sources).length;
-}
-
-export function submitCourse(trainee: string): void {
-  keep('trainee', trainee);
-  dialog.value = undefined;
-  save();
-  void attempt(async () => {
-    const file = await courseFile(
-      trainee,
-      attemptsToSubmit(contents.value.sources),
-      (saved) =>
-        connection.submissionOf?.(saved, trainee) ?? Promise.reject(new Error('A server has one lab.')),
-    );
-    if (file.leftOut.length > 0) problem.value = file.leftOut.join(' ');
-    if (file.labs === 0) return;
-    download(`course-${trainee}.txt`, file.text);
-    addEntry({
-      result: 'done',
-      text: `A file with ${file.labs === 1 ? 'one lab' : `${file.labs} labs`} is in your downloads. Give it to your trainer.`,
-    });
-  });
+export function submissionOf(saved: Attempt, trainee: string): Promise<string> {
+  return connection.submissionOf?.(saved, trainee) ?? Promise.reject(new Error('A server has one lab.'));
 }

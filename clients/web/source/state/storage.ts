@@ -1,11 +1,12 @@
 // What the browser keeps between visits. The tab has a copy in its history entry, which survives a reload:
 // storage may be off or full, and Chromium at times gives a reloaded local file an empty one.
 import { signal } from '@preact/signals';
-import { isExam } from './exam';
+import { exam } from './exam';
 
-/** All local files share one storage. An examination must not open with the solutions of the course. */
-const PREFIX = isExam ? 'wsfcsim-exam:' : 'wsfcsim:';
-const MESSAGE = `${PREFIX}message`;
+/** All local files share one storage. The courses have one store in it, and each examination has its own. */
+const PREFIX = exam === undefined ? 'wsfcsim:' : `wsfcsim-exam-${exam.name}:`;
+/** Up to 0.11.0, all examinations shared this store. */
+const SHARED_EXAM_PREFIX = 'wsfcsim-exam:';
 /** The time of this key is that of the last "New trainee". A tab with an earlier one has outdated work. */
 const NEW_TRAINEE = 'new-trainee';
 
@@ -51,8 +52,14 @@ function parse(read: () => string | null | undefined): Kept {
   return { time: 0, value: null };
 }
 
-function stored(key: string): Kept {
-  return parse(() => localStorage.getItem(PREFIX + key));
+function stored(key: string, prefix = PREFIX): Kept {
+  return parse(() => localStorage.getItem(prefix + key));
+}
+
+function storedKeys(prefix: string): string[] {
+  let keys: string[] = [];
+  succeeds(() => (keys = Object.keys(localStorage)));
+  return keys.flatMap((key) => (key.startsWith(prefix) ? key.slice(prefix.length) : []));
 }
 
 function latest(key: string): Kept {
@@ -61,22 +68,62 @@ function latest(key: string): Kept {
   return own.time > shared.time ? own : shared;
 }
 
+/** Without storage, only the window's name outlasts a page. Going back leads to the tab's earlier entries. */
+function lastNewTrainee(): number {
+  const mark = PREFIX + NEW_TRAINEE;
+  const inName = window.name.startsWith(mark) ? Number(window.name.slice(mark.length)) : 0;
+  return Math.max(stored(NEW_TRAINEE).time, inName || 0);
+}
+
 function isOutdated(): boolean {
-  return stored(NEW_TRAINEE).time > parse(() => tab.get(NEW_TRAINEE)).time;
+  return lastNewTrainee() > parse(() => tab.get(NEW_TRAINEE)).time;
+}
+
+/**
+ * Copies the work in this examination's labs. The originals stay for the page that stored them. If that is all
+ * the work there, it was this examination's, and no other one gets it.
+ */
+function continueSharedExam(name: string, labs: string[]): void {
+  const labOf = (key: string): string | undefined => /^\w+:lab:(.*):/.exec(key)?.[1];
+  const isOwn = (key: string): boolean => labOf(key) === undefined || labs.includes(labOf(key) ?? '');
+  const claim = stored('continued-by', SHARED_EXAM_PREFIX);
+  const since = Math.max(lastNewTrainee(), claim.value === name ? 0 : claim.time);
+  const keys = storedKeys(SHARED_EXAM_PREFIX).filter(
+    (key) => ![NEW_TRAINEE, 'continued-by'].includes(key) && stored(key, SHARED_EXAM_PREFIX).time > since,
+  );
+  const work = keys.filter((key) => key.startsWith('work:lab:') && stored(key, SHARED_EXAM_PREFIX).value);
+  if (!work.some(isOwn)) return;
+  for (const key of keys.filter(isOwn)) {
+    const kept = stored(key, SHARED_EXAM_PREFIX);
+    if (kept.time <= latest(key).time) continue;
+    tab.set(key, JSON.stringify(kept));
+    store(key, JSON.stringify(kept));
+  }
+  const time = Math.max(...keys.map((key) => stored(key, SHARED_EXAM_PREFIX).time));
+  if (work.every(isOwn) && unsaved.size === 0)
+    succeeds(() =>
+      localStorage.setItem(`${SHARED_EXAM_PREFIX}continued-by`, JSON.stringify({ time, value: name })),
+    );
 }
 
 // The history entry may have the last trainee's work, or that of a course which an examination has replaced.
 if (isOutdated() || (tab.get('prefix') ?? PREFIX) !== PREFIX) {
   tab.clear();
-  tab.set(NEW_TRAINEE, JSON.stringify(stored(NEW_TRAINEE)));
+  tab.set(NEW_TRAINEE, JSON.stringify({ time: lastNewTrainee(), value: null }));
 }
 tab.set('prefix', PREFIX);
 
 // Storage gets what it missed before the reload, so that closing the tab does not lose it.
 for (const [key, text] of tab) if (parse(() => text).time > stored(key).time) store(key, text);
 
+const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+/** Whether a lab or sandbox was open in this tab just now. A browser also restores yesterday's tabs. */
+export const isReloaded = tab.has('opened') && navigation?.type === 'reload';
+
+if (exam !== undefined) continueSharedExam(exam.name, exam.labs);
+
 export function keep(key: string, value: unknown): void {
-  if (!isLeaving && isOutdated()) startAfresh(); // the tab has missed the message
+  if (!isLeaving && isOutdated()) startAfresh(); // the tab has missed the event
   if (isLeaving) return;
   // The computer's clock may have been set back.
   const text = JSON.stringify({ time: Math.max(Date.now(), latest(key).time + 1), value });
@@ -101,12 +148,7 @@ export function keptAt(key: string): number {
 }
 
 export function keptKeys(): string[] {
-  const keys = new Set(tab.keys());
-  succeeds(() => {
-    for (const key of Object.keys(localStorage))
-      if (key.startsWith(PREFIX)) keys.add(key.slice(PREFIX.length));
-  });
-  return [...keys];
+  return [...new Set([...tab.keys(), ...storedKeys(PREFIX)])];
 }
 
 export function recallText(key: string): string | undefined {
@@ -119,18 +161,11 @@ export function recallList<T>(key: string, isItem: (item: unknown) => item is T)
   return Array.isArray(value) ? value.filter(isItem) : [];
 }
 
-/** The browser tells other tabs of each change in the storage, also between local files. */
-export function tellOtherTabs(value: unknown): void {
-  succeeds(() => {
-    localStorage.setItem(MESSAGE, JSON.stringify({ time: Date.now(), value }));
-    localStorage.removeItem(MESSAGE);
-  });
-}
-
-export function hearOtherTabs(listener: (value: unknown) => void): void {
-  addEventListener('storage', ({ key, newValue }) => {
-    if (key === MESSAGE && newValue !== null) listener(parse(() => newValue).value);
-  });
+/** Calls the listener when another tab may have changed the store, also one with another local file. */
+export function watchOtherTabs(listener: () => void): void {
+  // A page in the history hears nothing until it is shown again.
+  for (const type of ['storage', 'pageshow'])
+    addEventListener(type, () => (isOutdated() ? startAfresh() : listener()));
 }
 
 /** The page saves its work when it is left, so nothing is kept from here on. */
@@ -141,18 +176,14 @@ function startAfresh(): void {
   location.reload();
 }
 
-/** Removes everything that pages with this prefix have kept, and starts their tabs afresh. */
-export function forgetTrainee(): void {
+/** Removes everything in this store, and starts its tabs afresh. Only trainee.ts may decide that. */
+export function clearStore(kept: Record<string, unknown>): void {
   const time = Math.max(Date.now(), latest(NEW_TRAINEE).time + 1);
   for (const key of keptKeys()) succeeds(() => localStorage.removeItem(PREFIX + key));
-  store(NEW_TRAINEE, JSON.stringify({ time, value: null }));
-  tellOtherTabs(NEW_TRAINEE);
+  for (const [key, value] of Object.entries({ ...kept, [NEW_TRAINEE]: null }))
+    store(key, JSON.stringify({ time, value }));
+  if (unsaved.has(NEW_TRAINEE)) window.name = `${PREFIX}${NEW_TRAINEE}${time}`;
   startAfresh();
-}
-
-export function watchForNewTrainee(): void {
-  hearOtherTabs((value) => value === NEW_TRAINEE && startAfresh());
-  addEventListener('pageshow', () => isOutdated() && startAfresh()); // a page in the history hears nothing
 }
 
 export function isText(item: unknown): item is string {

@@ -1,9 +1,20 @@
 // Lines typed into the console. They run one after the other, and a few are for the page itself.
 import { signal } from '@preact/signals';
+import type { Source } from '../connection';
+import { withCommandsToCome } from './commands_to_come';
 import { addEntry, entries } from './console_log';
 import { focusSoon, showPanel } from './panels';
 import { frame } from './picture';
-import { dialog, interrupt, isIncomplete, nextLab, open, runTyped, saveScenario } from './session';
+import {
+  departures,
+  dialog,
+  interrupt,
+  isIncomplete,
+  nextLab,
+  open,
+  runTyped,
+  saveScenario,
+} from './session';
 import { isText, keep, recallList } from './storage';
 
 const HISTORY_KEPT = 200;
@@ -24,6 +35,15 @@ function refuse(line: string, text: string): void {
 
 function clear(): void {
   entries.value = [];
+}
+
+/** The lines that were typed after `next` are meant for the next lab. */
+async function openAndGoOn(lab: Source): Promise<void> {
+  const ahead = typedAhead.value;
+  typedAhead.value = [];
+  await open(lab);
+  typedAhead.value = [...ahead, ...typedAhead.value];
+  if (dialog.value === 'leaveLab') dropTypedAhead();
 }
 
 const pageWords = new Map<string, (line: string, argument: string) => unknown>([
@@ -47,7 +67,7 @@ const pageWords = new Map<string, (line: string, argument: string) => unknown>([
     'next',
     async (line) => {
       if (nextLab.value === undefined) refuse(line, 'There is no next lab. Choose one from the course.');
-      else await open(nextLab.value);
+      else await openAndGoOn(nextLab.value);
     },
   ],
 ]);
@@ -66,8 +86,9 @@ function remember(text: string): void {
 async function runStatement(text: string): Promise<void> {
   const [, word = '', argument = ''] = /^(\S*)[ \t]*(.*)$/.exec(text) ?? [];
   const pageWord = pageWords.get(word.toLowerCase());
+  const stopsBefore = stops;
   if (pageWord !== undefined) await pageWord(text, argument);
-  else if ((await runTyped(text)) === 'interrupted') dropTypedAhead();
+  else if ((await runTyped(text)) === 'interrupted' && stops === stopsBefore) dropTypedAhead();
   else if (text === 'help') addEntry({ result: 'done', text: PAGE_WORDS_HELP });
 }
 
@@ -98,9 +119,12 @@ function dropTypedAhead(): void {
   stops++;
 }
 
+// Other lines are meant for the cluster in which they were typed.
+departures.subscribe(dropTypedAhead);
+
 export function enter(text: string): void {
   typedAhead.value = typedAhead.value.concat(text.replace(/[\r\n]+$/, '').split(/\r\n?|\n/));
-  if (!working) void work();
+  if (!working) void withCommandsToCome(() => typedAhead.value.length > 0, work);
 }
 
 /** Like Ctrl-C in PowerShell. */

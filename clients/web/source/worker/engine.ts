@@ -17,11 +17,12 @@ export function indexOfByte(text: string, byte: number): number {
 
 export class Engine extends WasmModule {
   /** For the trainee, if another version saved the work. Otherwise it is empty. */
-  readonly message: string;
+  readonly message: string = '';
 
-  constructor(module: WebAssembly.Module, source: Source, work?: string) {
+  constructor(module: WebAssembly.Module, source?: Source, work?: string) {
     super(module, { page: { milliseconds: () => performance.now(), read: () => 0, guard: () => 0 } });
-    this.message = this.ask('load', Number(source.kind === 'lab'), source.name, source.text, work);
+    if (source !== undefined)
+      this.message = this.ask('load', Number(source.kind === 'lab'), source.name, source.text, work);
   }
 
   frame({ cursor, inspect, form }: Query): Frame {
@@ -29,8 +30,8 @@ export class Engine extends WasmModule {
     return JSON.parse(this.ask('frame', ...position, inspect?.kind, inspect?.name, form)) as Frame;
   }
 
-  run(ticket: number, line: string, typed = false): void {
-    this.call(typed ? 'type' : 'run', ticket, line);
+  run(ticket: number, line: string, how: 'run' | 'runNext' | 'type' = 'run'): void {
+    this.call(how, ticket, line);
   }
 
   isIncomplete(text: string): boolean {
@@ -73,8 +74,14 @@ export class Engine extends WasmModule {
     return this.ask('submission', trainee);
   }
 
-  /** For an engine that was made for this call, without work. */
-  submissionOf({ work, solved }: Attempt, trainee: string): string {
-    return this.ask('submissionOf', work, Number(solved), trainee);
+  countHelpOf({ work, solved }: Attempt): void {
+    this.call('countEarlierHelp', work, Number(solved));
+  }
+
+  /** For an engine that was made for this call, with the attempt's source and without work. */
+  submissionOf({ lab, source, work, solved }: Attempt, trainee: string): string {
+    return source === undefined
+      ? this.ask('submissionWithoutLab', lab, work, Number(solved), trainee)
+      : this.ask('submissionOf', work, Number(solved), trainee);
   }
 }

@@ -10,6 +10,8 @@ export interface GradingJob {
   labs: Source[];
   /** Each with a path that no other has. */
   files: [string, SentFile][];
+  /** All .scn files as they were before one of them was replaced, for each such time. */
+  replaced: [string, SentFile][][];
 }
 
 /** A submission that was replayed. */
@@ -45,8 +47,9 @@ function kindOf([path, sent]: [string, SentFile]): 'lab' | 'order' | 'submission
 
 export class Grader extends WasmModule {
   constructor(private readonly job: GradingJob) {
+    const all = [...job.files, ...job.replaced.flat()];
     const read = (file: number, offset: number, address: number, size: number): number => {
-      const part = partOf(job.files[file]?.[1], offset, size >>> 0);
+      const part = partOf(all[file]?.[1], offset, size >>> 0);
       new Uint8Array(this.memory.buffer).set(part, address >>> 0);
       return part.length;
     };
@@ -62,6 +65,16 @@ export class Grader extends WasmModule {
     super(new WebAssembly.Module(decodeBase64(job.module)), { page: { read, guard, milliseconds: () => 0 } });
   }
 
+  /** A file that is added hides earlier ones of its path, so each set includes its own files. */
+  private readReplacedLabs(): string[] {
+    let count = this.job.files.length;
+    return this.job.replaced.flatMap((files) => {
+      for (const [path, { file }] of files) this.call('addFile', path, file.size);
+      const paths = files.flatMap(() => this.ask('readReplacedLab', count++) || []);
+      return paths.map((path) => `${path} (an earlier copy)`);
+    });
+  }
+
   run(onProgress: (done: number) => void): Grades {
     const { labs, files } = this.job;
     const numbersOf = (kind: ReturnType<typeof kindOf>): number[] =>
@@ -70,6 +83,7 @@ export class Grader extends WasmModule {
     for (const [path, { file }] of files) this.call('addFile', path, file.size);
     const ownLabs = numbersOf('lab').flatMap((at) => this.ask('readLab', at) || []);
     for (const at of numbersOf('order')) this.call('readOrder', at);
+    ownLabs.push(...this.readReplacedLabs());
     const work = numbersOf('submission').flatMap((at) => {
       onProgress(at);
       return JSON.parse(this.ask('grade', at)) as Work[];

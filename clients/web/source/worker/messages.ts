@@ -5,9 +5,9 @@ import type { Query } from '../snapshot';
 export type Call =
   /** `module` is the base64 of engine.wasm. Frames get generations above `generation`. */
   | { name: 'start'; module: string; generation: number }
-  | { name: 'load'; source: Source; work?: string; clock?: Clock }
+  | { name: 'load'; source: Source; work?: string; clock?: Clock; earlier?: Attempt }
   | { name: 'frame'; query: Query }
-  | { name: 'run'; line: string; typed?: true }
+  | { name: 'run'; line: string; how: 'run' | 'runNext' | 'type' }
   | { name: 'isIncomplete'; text: string }
   | { name: 'complete'; line: string }
   | { name: 'setClock'; clock: Clock }

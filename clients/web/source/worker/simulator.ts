@@ -37,7 +37,7 @@ export class Simulator {
     else if (call.name === 'scenario') return engine.text('scenario');
     else if (call.name === 'submission') return engine.submission(call.trainee);
     else if (call.name === 'isIncomplete') return engine.isIncomplete(call.text);
-    else if (call.name === 'run') engine.run(id, call.line, call.typed);
+    else if (call.name === 'run') engine.run(id, call.line, call.how);
     else if (call.name === 'setClock') {
       engine.setClock(call.clock);
       this.speed = call.clock.speed;
@@ -50,14 +50,15 @@ export class Simulator {
     this.lastGeneration = generation;
   }
 
-  private newEngine(source: Source, work?: string): Engine {
+  private newEngine(source?: Source, work?: string): Engine {
     if (this.module === undefined) throw new Crash('was not started');
     return new Engine(this.module, source, work);
   }
 
   /** A new instance gives the memory of the last cluster back, and a refusal leaves that one alone. */
-  private load({ source, work, clock }: Call & { name: 'load' }): string {
+  private load({ source, work, clock, earlier }: Call & { name: 'load' }): string {
     const engine = this.newEngine(source, work);
+    if (earlier !== undefined) engine.countHelpOf(earlier);
     const speed = clock?.speed ?? this.speed;
     if (speed !== undefined) engine.setClock({ mode: clock?.mode ?? 'auto', speed });
     if (work !== undefined) this.speed = speed; // the first speed of one sandbox is no choice of the user

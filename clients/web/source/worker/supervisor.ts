@@ -172,9 +172,9 @@ export class Supervisor implements Connection {
 
   // --- the Connection ---
 
-  async load(source: Source, work?: string, clock?: Clock): Promise<string> {
+  async load(source: Source, work?: string, clock?: Clock, earlier?: Attempt): Promise<string> {
     if (this.thread === undefined) await this.start();
-    const message = (await this.request({ name: 'load', source, work, clock })) as string;
+    const message = (await this.request({ name: 'load', source, work, clock, earlier })) as string;
     this.notice = undefined;
     return message;
   }
@@ -201,12 +201,12 @@ export class Supervisor implements Connection {
     });
   }
 
-  run(line: string): Promise<Answer> {
-    return this.command({ name: 'run', line });
+  run(line: string, isNext = false): Promise<Answer> {
+    return this.command({ name: 'run', line, how: isNext ? 'runNext' : 'run' });
   }
 
   type(text: string, onOutput: (output: string) => void): Promise<Answer> {
-    return this.command({ name: 'run', line: text, typed: true }, onOutput);
+    return this.command({ name: 'run', line: text, how: 'type' }, onOutput);
   }
 
   async isIncomplete(text: string): Promise<boolean> {
@@ -253,6 +253,7 @@ export class Supervisor implements Connection {
   }
 
   async submissionOf(attempt: Attempt, trainee: string): Promise<string> {
+    if (this.thread === undefined) await this.start();
     return (await this.request({ name: 'submissionOf', attempt, trainee })) as string;
   }
 

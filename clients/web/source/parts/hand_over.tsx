@@ -1,0 +1,235 @@
+// The dialogs around a change of trainee, and before a server drops its lab. state/trainee.ts has the rules.
+import { type Signal, useSignal } from '@preact/signals';
+import type { ComponentChildren, JSX } from 'preact';
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { countText, errorText } from '../format';
+import { download, fileName } from '../state/download';
+import { isExam } from '../state/exam';
+import type { Work } from '../state/progress';
+import { admitTrainee, dialog, replaceCluster, save, submissionOf, wanted } from '../state/session';
+import { submissionFile } from '../state/submitting';
+import {
+  beginNewTrainee,
+  nameTrainee,
+  type SavedFile,
+  stopAskingWhoIsThere,
+  type TraineeFile,
+  traineeFile,
+  traineeName,
+  workOfTrainee,
+} from '../state/trainee';
+import { closeDialog, Dialog } from './dialog';
+import { NameField } from './name_field';
+
+/** For a browser or a frame that does not download. */
+export function FileText({ file }: { file: SavedFile }): JSX.Element {
+  return (
+    <label class="field">
+      If the file has not arrived, copy this text into a file of your own
+      <textarea readOnly rows={4} value={file.text} onFocus={(event) => event.currentTarget.select()} />
+    </label>
+  );
+}
+
+interface SaveProps<File extends SavedFile> {
+  nameLabel: string;
+  write: (trainee: string) => Promise<File>;
+  file: Signal<File | undefined>;
+  problem: Signal<string | undefined>;
+  /** What follows once the file has arrived. */
+  action: string;
+  onArrived: () => void;
+  /** Further fields of the second step. */
+  children?: ComponentChildren;
+}
+
+/** First the work goes into a file. Then the user confirms that it has arrived. */
+function SaveFirst<File extends SavedFile>(props: SaveProps<File>): JSX.Element {
+  const { nameLabel, write, file, problem, action, onArrived, children } = props;
+  const name = useSignal(traineeName() ?? '');
+  const back = useRef<HTMLButtonElement>(null);
+  // A second Enter must not confirm a file that nobody has looked for.
+  useLayoutEffect(() => back.current?.focus(), [file.value]);
+  const saveFile = async (): Promise<void> => {
+    file.value = await write(name.value.trim());
+    problem.value = undefined;
+    download(file.value.name, file.value.text);
+  };
+  const onSubmit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    if (file.value !== undefined) onArrived();
+    else saveFile().catch((error: unknown) => (problem.value = errorText(error)));
+  };
+  return (
+    <form onSubmit={onSubmit}>
+      {file.value === undefined ? (
+        <NameField label={nameLabel} name={name} />
+      ) : (
+        <>
+          <p role="status">
+            The work of <b>{name.value}</b> was sent to the downloads as <b>{fileName(file.value.name)}</b>.
+            Check that the file is there. It is meant for the trainer.
+          </p>
+          <FileText file={file.value} />
+          {children}
+        </>
+      )}
+      {problem.value !== undefined && (
+        <p class="form-problem" role="alert">
+          {problem.value}
+        </p>
+      )}
+      <div class="button-row">
+        {file.value === undefined ? (
+          <button class="primary">Save the work</button>
+        ) : (
+          <>
+            <button key="back" type="button" ref={back} onClick={() => (file.value = undefined)}>
+              Back
+            </button>
+            <button key="arrived" class="primary">
+              The file has arrived: {action}
+            </button>
+          </>
+        )}
+        <button type="button" onClick={closeDialog}>
+          Cancel
+        </button>
+      </div>
+    </form>
+  );
+}
+
+/** Such as "3 labs and 1 sandbox". */
+function amountOf(work: Work[]): string {
+  const count = (kind: string): number =>
+    new Set(work.flatMap((one) => (one.kind === kind ? one.name : []))).size;
+  const [labs, sandboxes] = [count('lab'), count('scenario')];
+  return [
+    labs > 0 && countText(labs, 'lab'),
+    sandboxes > 0 && `${sandboxes} sandbox${sandboxes > 1 ? 'es' : ''}`,
+  ]
+    .filter(Boolean)
+    .join(' and ');
+}
+
+export function NewTrainee(): JSX.Element {
+  const work = useMemo(() => {
+    save();
+    return workOfTrainee();
+  }, []);
+  const file = useSignal<TraineeFile | undefined>(undefined);
+  const problem = useSignal<string | undefined>(undefined);
+  const hasWork = useSignal(work.length > 0);
+  const next = useSignal('');
+  const write = (trainee: string): Promise<TraineeFile> => {
+    save();
+    return traineeFile(trainee, (attempt) => submissionOf(attempt, trainee));
+  };
+  const begin = (): void => {
+    save();
+    if (beginNewTrainee(next.value.trim(), file.value)) return;
+    problem.value = 'Nothing was removed, because more work has been done meanwhile. Save the work again.';
+    file.value = undefined;
+    hasWork.value = true;
+  };
+  const nextName = <NameField label="Name of the new trainee (optional)" name={next} optional />;
+  return (
+    <Dialog title="Begin as a new trainee">
+      <p>
+        {isExam
+          ? "This removes the last trainee's name and work from this examination. Courses and other examinations in this browser keep theirs."
+          : "This removes the last trainee's name, progress and work from every course in this browser. Examinations keep theirs."}{' '}
+        {work.length > 0 && `The work in ${amountOf(work)} is saved to a file first.`}
+      </p>
+      {hasWork.value ? (
+        <SaveFirst
+          nameLabel="Name of the last trainee, who did this work"
+          write={write}
+          file={file}
+          problem={problem}
+          action="remove the work"
+          onArrived={begin}
+        >
+          {nextName}
+        </SaveFirst>
+      ) : (
+        <form
+          onSubmit={(event) => {
+            event.preventDefault();
+            begin();
+          }}
+        >
+          <p>There are no commands to save.</p>
+          {nextName}
+          <div class="button-row">
+            <button class="primary">Begin</button>
+            <button type="button" onClick={closeDialog}>
+              Cancel
+            </button>
+          </div>
+        </form>
+      )}
+    </Dialog>
+  );
+}
+
+export function WhoIsThere(): JSX.Element {
+  const amount = useMemo(() => amountOf(workOfTrainee()), []);
+  const isOnlyUser = useSignal(false);
+  const name = traineeName();
+  const admit = (): void => {
+    if (isOnlyUser.value) stopAskingWhoIsThere();
+    void admitTrainee();
+  };
+  return (
+    <Dialog title="Is this your work?" onClose={null}>
+      <p>
+        This browser has work{' '}
+        {name !== undefined && (
+          <>
+            of <b>{name}</b>{' '}
+          </>
+        )}
+        in {amount}
+        {isExam ? ' of this examination' : ''}.
+      </p>
+      <div class="button-row">
+        <button onClick={admit}>Yes, continue my work</button>
+        <button onClick={() => (dialog.value = 'newTrainee')}>No, I am a new trainee</button>
+        {!isExam && <button onClick={() => (dialog.value = 'grading')}>Grade a class</button>}
+      </div>
+      {!isExam && (
+        <label class="tick-box">
+          <input type="checkbox" onChange={(event) => (isOnlyUser.value = event.currentTarget.checked)} />{' '}
+          Only I use this computer: do not ask again
+        </label>
+      )}
+    </Dialog>
+  );
+}
+
+export function LeaveLab(): JSX.Element {
+  const file = useSignal<SavedFile | undefined>(undefined);
+  const problem = useSignal<string | undefined>(undefined);
+  const source = wanted.value;
+  const write = (trainee: string): Promise<SavedFile> => {
+    nameTrainee(trainee);
+    return submissionFile(trainee);
+  };
+  return (
+    <Dialog title="Save your work first">
+      <p>
+        A server has only the work in its open lab. Starting &quot;{source?.title}&quot; replaces that work.
+      </p>
+      <SaveFirst
+        nameLabel="Your name"
+        write={write}
+        file={file}
+        problem={problem}
+        action="start it"
+        onArrived={() => source && void replaceCluster(source)}
+      />
+    </Dialog>
+  );
+}

@@ -1,0 +1,86 @@
+// The files that a trainee hands in.
+import { effect, signal } from '@preact/signals';
+import { countText } from '../format';
+import { attemptOf, attemptsToSubmit, courseFile } from './course_file';
+import { download, fileName } from './download';
+import { frame, problem } from './picture';
+import type { Work } from './progress';
+import {
+  afterCommands,
+  attempt,
+  contents,
+  departures,
+  dialog,
+  downloadWork,
+  save,
+  submission,
+  submissionOf,
+} from './session';
+import { courseFileName, nameTrainee, type SavedFile } from './trainee';
+
+/** The last file that was sent to the downloads. `content` says what it has. */
+export const submitted = signal<(SavedFile & { content: string }) | undefined>(undefined);
+/** The work that the dialog `submitOther` is about. */
+export const otherToSubmit = signal<Work | undefined>(undefined);
+
+effect(() => {
+  if (departures.value > 0) submitted.value = undefined;
+});
+
+type Write = () => Promise<typeof submitted.value>;
+
+async function send(write: Write): Promise<void> {
+  dialog.value = undefined;
+  save();
+  const file = await write();
+  if (file === undefined) return;
+  download(file.name, file.text);
+  submitted.value = { ...file, name: fileName(file.name) };
+}
+
+function handIn(trainee: string, write: Write): void {
+  nameTrainee(trainee);
+  void afterCommands(() => attempt(() => send(write)));
+}
+
+export async function submissionFile(trainee: string): Promise<SavedFile> {
+  return { name: `${frame.value?.lab?.name ?? 'lab'}-${trainee}.txt`, text: await submission(trainee) };
+}
+
+export function submit(trainee: string): void {
+  handIn(trainee, async () => ({ ...(await submissionFile(trainee)), content: 'this lab' }));
+}
+
+/** A server keeps the work of only one lab. */
+export function labsToSubmit(): number {
+  save();
+  return contents.value.server ? 0 : attemptsToSubmit(contents.value.sources).length;
+}
+
+export function submitCourse(trainee: string): void {
+  handIn(trainee, async () => {
+    const attempts = attemptsToSubmit(contents.value.sources);
+    const { text, labs, leftOut } = await courseFile(trainee, attempts, (one) => submissionOf(one, trainee));
+    if (leftOut.length > 0) problem.value = leftOut.map(({ reason }) => reason).join(' ');
+    return labs > 0 ? { name: courseFileName(trainee), text, content: countText(labs, 'lab') } : undefined;
+  });
+}
+
+/** Work in a lab becomes a submission, which needs the trainee's name. */
+export function offerOtherWork(work: Work): void {
+  otherToSubmit.value = work;
+  if (work.kind === 'lab') dialog.value = 'submitOther';
+  else downloadWork(work);
+}
+
+export function submitOther(work: Work, trainee: string): void {
+  handIn(trainee, async () => {
+    try {
+      const text = await submissionOf(attemptOf(work), trainee);
+      return { name: `${work.name}-earlier-${trainee}.txt`, text, content: 'that work' };
+    } catch (error) {
+      downloadWork(work); // its commands are still worth having
+      throw error;
+    }
+  });
+}

@@ -1,0 +1,88 @@
+// Who owns the stored work, and when it may go.
+//
+// All work in a store (storage.ts) belongs to one trainee, so the page asks who is there before it opens any.
+// Restart and Undo discard the current work in one lab. Nothing else is removed until it is in a file, and the
+// user has confirmed that the file has arrived. A page cannot see whether a download did.
+import type { Attempt } from '../connection';
+import { attemptOf, courseFile } from './course_file';
+import { isExam } from './exam';
+import { allWork, type Work } from './progress';
+import { clearStore, isReloaded, keep, recall, recallText } from './storage';
+import { commandsOf, digestOf, typedLinesOf } from './work_text';
+
+export function traineeName(): string | undefined {
+  return recallText('trainee');
+}
+
+export function nameTrainee(name: string): void {
+  keep('trainee', name);
+}
+
+/** It stays the same while only time passes. */
+function identityOf({ kind, name, text }: Work): string {
+  return [kind, name, digestOf(text), commandsOf(text)].join('\n');
+}
+
+/** The work in all labs and sandboxes of the store, once each. Damaged work is included. */
+export function workOfTrainee(): Work[] {
+  const isWork = ({ text }: Work): boolean => commandsOf(text) !== '' || !text.startsWith('wsfcsim work ');
+  const found = new Map<string, Work>();
+  for (const work of allWork().filter(isWork))
+    if (!found.has(identityOf(work))) found.set(identityOf(work), work);
+  return [...found.values()];
+}
+
+/** Whether somebody else may have left the stored work. */
+export function mustAskWhoIsThere(): boolean {
+  return !isReloaded && recall('has-one-user') !== true && workOfTrainee().length > 0;
+}
+
+export function stopAskingWhoIsThere(): void {
+  keep('has-one-user', true);
+}
+
+export interface SavedFile {
+  name: string;
+  text: string;
+}
+
+export interface TraineeFile extends SavedFile {
+  holds: Set<string>;
+}
+
+export function courseFileName(trainee: string): string {
+  return `${isExam ? 'exam' : 'course'}-${trainee}.txt`;
+}
+
+/** For work that cannot be a submission. A trainee can paste the commands into the console. */
+export function plainText(name: string, work: string): string {
+  const lines = typedLinesOf(work);
+  return `# The commands in ${name}, which are not graded\n${lines.length > 0 ? lines.join('\n') : work}\n`;
+}
+
+/** All work of the store. Grading ignores the text after the last submission. */
+export async function traineeFile(
+  trainee: string,
+  submissionOf: (attempt: Attempt) => Promise<string>,
+): Promise<TraineeFile> {
+  const work = workOfTrainee();
+  const labs = work.filter(({ kind }) => kind === 'lab');
+  const other = work.filter(({ kind }) => kind !== 'lab');
+  const { text, leftOut } = await courseFile(trainee, labs.map(attemptOf), submissionOf);
+  const rest = [...leftOut.map(({ attempt }) => attempt), ...other.map(attemptOf)];
+  return {
+    name: text === '' ? `sandboxes-${trainee}.txt` : courseFileName(trainee),
+    text: [text, ...rest.map((attempt) => plainText(attempt.lab, attempt.work))].filter(Boolean).join('\n'),
+    holds: new Set(work.map(identityOf)),
+  };
+}
+
+/**
+ * Empties the store for the trainee `next`, whose name may be empty. `arrived` is the file that the user has
+ * confirmed. Returns false, and removes nothing, if it lacks some of the work.
+ */
+export function beginNewTrainee(next: string, arrived: TraineeFile | undefined): boolean {
+  if (!workOfTrainee().every((work) => arrived?.holds.has(identityOf(work)))) return false;
+  clearStore(next === '' ? {} : { trainee: next });
+  return true;
+}

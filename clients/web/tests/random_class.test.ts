@@ -1,0 +1,217 @@
+// Trainees do random things on one computer: they open tabs, courses and an examination, close them at any
+// moment, and take turns. The trainer rebuilds a lab. A model beside the page knows what each of them has done.
+// WSFCSIM_SAMPLE selects the seeds.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { gradesOf, LabPage, servePages, visit, writePage } from './lab_page';
+import { writeLabs } from './own_labs';
+
+const STEPS = 45;
+const SEEDS = process.env.WSFCSIM_TEST_LEVEL === 'release' ? 8 : 1;
+
+/** The node to pause in each lab, which also tells its version. */
+type Labs = Record<string, string>;
+
+interface Work {
+  /** The changes in the current attempt, and in the last one that solved the lab. */
+  current: string[];
+  solving?: string[];
+}
+
+/** The work of one trainee, by lab and node. */
+type Store = Map<string, Work>;
+
+class Classroom {
+  private readonly pages: Record<string, Labs> = {
+    'week1.html': { lab1: 'A', lab2: 'B' },
+    'week2.html': { lab1: 'C' },
+    'exam.html': { lab1: 'A' },
+  };
+  private readonly stores = { course: new Map() as Store, exam: new Map() as Store };
+  private readonly versions = ['A', 'B', 'C'].map((node) => writeLabs(node, { lab1: node, lab2: node }));
+  private place = { page: 'week1.html', lab: 'lab1' };
+  private otherTab?: LabPage;
+  private count = 0;
+  readonly log: string[] = [];
+
+  constructor(
+    private tab: LabPage,
+    private readonly home: string,
+    private seed: number,
+  ) {
+    for (const page of Object.keys(this.pages)) this.build(page);
+  }
+
+  private pick<Item>(items: readonly Item[]): Item {
+    this.seed = (this.seed * 48271) % 2147483647;
+    return items[(this.seed >> 8) % items.length] ?? assert.fail();
+  }
+
+  private build(page: string): void {
+    const labs = writeLabs(page.replace('.html', ''), this.pages[page] ?? {});
+    writePage(page, labs, ...(page === 'exam.html' ? ['--exam'] : []));
+  }
+
+  private get store(): Store {
+    return this.place.page === 'exam.html' ? this.stores.exam : this.stores.course;
+  }
+
+  private get goal(): string {
+    return `Suspend-ClusterNode ${this.pages[this.place.page]?.[this.place.lab] ?? ''}`;
+  }
+
+  private get work(): Work {
+    const key = `${this.place.lab}: ${this.goal}`;
+    const work = this.store.get(key) ?? { current: [] };
+    this.store.set(key, work);
+    return work;
+  }
+
+  private set current(lines: string[]) {
+    this.work.current = lines;
+    if (lines.includes(this.goal) && this.store === this.stores.course) this.work.solving = lines;
+  }
+
+  /** The changes that the open cluster shows. Each but the goal has made a role. */
+  private async shown(): Promise<string[]> {
+    const text = await this.tab.run(
+      `(Get-ClusterGroup G*).Name | ? { $_ } | % { "Add-ClusterGroup $_" }; Get-ClusterNode | ? State -eq Paused | % { "Suspend-ClusterNode $_" }`,
+    );
+    return text.split('\n').filter(Boolean).sort();
+  }
+
+  private async assertCurrent(): Promise<void> {
+    assert.deepEqual(await this.shown(), [...this.work.current].sort());
+  }
+
+  private address(): string {
+    return `${this.home}${this.place.page}#lab=${this.place.lab}`;
+  }
+
+  private async arriveSomewhere(): Promise<void> {
+    const page = this.pick(Object.keys(this.pages));
+    this.place = { page, lab: this.pick(Object.keys(this.pages[page] ?? {})) };
+    await this.tab.page.goto('about:blank');
+    await this.tab.arrive(this.address());
+    await this.assertCurrent();
+  }
+
+  private nextChange(): string {
+    const solves = !this.work.current.includes(this.goal) && this.pick([true, false]);
+    return solves ? this.goal : `Add-ClusterGroup G${this.count++}`;
+  }
+
+  async change(): Promise<void> {
+    const line = this.nextChange();
+    await this.tab.run(line);
+    this.current = [...this.work.current, line];
+  }
+
+  async undo(): Promise<void> {
+    await this.tab.run('undo');
+    this.current = this.work.current.slice(0, -1);
+  }
+
+  async restart(): Promise<void> {
+    await this.tab.restart();
+    this.current = [];
+  }
+
+  /** The last tab stays open, and the one before it is closed. */
+  async openTab(): Promise<void> {
+    await this.otherTab?.page.close();
+    this.otherTab = this.tab;
+    this.tab = new LabPage(await this.tab.page.context().newPage());
+    await this.arriveSomewhere();
+  }
+
+  /** A command that was just sent may or may not have run. */
+  async closeInHaste(): Promise<void> {
+    const line = this.nextChange();
+    const closed = this.tab;
+    this.tab = new LabPage(await closed.page.context().newPage());
+    await closed.send(line);
+    await closed.page.waitForTimeout(this.pick([0, 5, 20, 60]));
+    await closed.page.close({ runBeforeUnload: this.pick([true, false]) });
+    await this.tab.arrive(this.address());
+    if ((await this.shown()).includes(line)) this.current = [...this.work.current, line];
+    await this.assertCurrent();
+  }
+
+  async rebuild(): Promise<void> {
+    const labs = this.pages[this.place.page] ?? {};
+    labs[this.place.lab] = this.pick(['A', 'B', 'C']);
+    this.build(this.place.page);
+    await this.tab.page.reload();
+    await this.tab.loaded();
+    await this.assertCurrent();
+  }
+
+  /** The file must have every current work and solving attempt, with this name and the right grade. */
+  async newTrainee(): Promise<void> {
+    const name = `Trainee${this.count++}`;
+    await this.change();
+    await this.tab.button('Course').click();
+    await this.tab.button('New trainee').click();
+    const file = await this.tab.saveWorkOf(name);
+    const submissions = readFileSync(file, 'utf8').split('wsfcsim submission').slice(1);
+    const saved = submissions.map((text) =>
+      text.match(/Add-ClusterGroup G\d+|Suspend-ClusterNode \w/g)?.join(),
+    );
+    for (const [key, { current, solving = [] }] of this.store)
+      for (const lines of [current, solving])
+        assert.ok(lines.length === 0 || saved.includes(lines.join()), `${key}: ${lines.join()} is not saved`);
+    const grades = gradesOf(file, ...this.versions.flatMap((labs) => ['--labs', labs]));
+    assert.equal(
+      grades.match(new RegExp(`^${name} +lab\\d +(solved|not solved|no work) `, 'gm'))?.length,
+      saved.length,
+    );
+    const solved = [...this.store].filter(
+      ([key, work]) => work.solving ?? work.current.includes(key.slice(6)),
+    );
+    assert.ok((grades.match(/lab\d +solved /g)?.length ?? 0) >= solved.length, grades);
+    await this.tab.confirmArrival();
+    this.store.clear();
+    await this.arriveSomewhere();
+  }
+
+  async run(): Promise<void> {
+    const actions = [
+      'change',
+      'change',
+      'change',
+      'undo',
+      'restart',
+      'openTab',
+      'closeInHaste',
+      'rebuild',
+    ] as const;
+    await this.arriveSomewhere();
+    for (let step = 1; step <= STEPS; step++) {
+      const action = step % 15 === 0 ? 'newTrainee' : this.pick(actions);
+      this.log.push(`${action} in ${this.place.lab} of ${this.place.page}`);
+      await this[action]();
+    }
+    for (const page of ['exam.html', 'week1.html']) {
+      this.place = { page, lab: 'lab1' };
+      await this.tab.page.goto('about:blank');
+      await this.tab.arrive(this.address());
+      await this.newTrainee();
+    }
+  }
+}
+
+for (let number = 1; number <= SEEDS; number++) {
+  const seed = 7919 * (SEEDS * Number(process.env.WSFCSIM_SAMPLE ?? 0) + number);
+  void test(`no work is lost or given away, with the seed ${seed}`, async (context) => {
+    const home = await servePages();
+    await visit(home, {}, async (lab) => {
+      const classroom = new Classroom(lab, home, seed);
+      await classroom.run().catch((error: unknown) => {
+        context.diagnostic(classroom.log.join('\n'));
+        throw error;
+      });
+    });
+  });
+}
