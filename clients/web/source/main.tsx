@@ -4,6 +4,7 @@ import type { Contents, Source } from './connection';
 import { errorText } from './format';
 import { Page } from './parts/page';
 import { connectToServer } from './server/connection';
+import { watchForAbsence } from './state/absence';
 import { acceptDroppedFiles } from './state/grading';
 import { problem } from './state/picture';
 import { begin, loading } from './state/session';
@@ -28,6 +29,7 @@ async function start(): Promise<void> {
 
 followTheme();
 acceptDroppedFiles();
+watchForAbsence();
 document.getElementById('not-started')?.remove();
 render(<Page />, document.getElementById('page') ?? document.body);
 start().catch((error: unknown) => {

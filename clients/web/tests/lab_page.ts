@@ -106,6 +106,9 @@ export class LabPage {
   /** The first step of the dialog "Begin as a new trainee". Returns the path of the file. */
   async saveWorkOf(last: string): Promise<string> {
     await this.page.getByLabel('Name of the last trainee').fill(last);
+    await this.page.evaluate(() => new Promise(requestAnimationFrame));
+    const correction = this.page.getByLabel(`${last} did this work, and not`);
+    if (await correction.isVisible()) await correction.check();
     return this.download(() => this.button('Save the work').click());
   }
 
@@ -198,7 +201,9 @@ export class LabPage {
     await this.button('Course').click();
     await this.button('Submit all labs').click();
     await this.giveName(trainee);
-    return this.download(() => this.page.keyboard.press('Enter'), into);
+    const file = await this.download(() => this.page.keyboard.press('Enter'), into);
+    await this.button('Yes, continue my work').click();
+    return file;
   }
 }
 

@@ -50,7 +50,10 @@ void test('a new trainee saves all work of the last one, under that name, before
     await examine(lab, 'new-trainee');
     const file = await lab.saveWorkOf('Ann');
     await examine(lab, 'new-trainee-saved');
-    assert.equal(await lab.page.getByLabel('copy this text').inputValue(), readFileSync(file, 'utf8'));
+    const text = lab.page.getByLabel('copy this text');
+    assert.ok(await text.isHidden()); // it has the last trainee's answers
+    await lab.page.getByText('If the file has not arrived').click();
+    assert.equal(await text.inputValue(), readFileSync(file, 'utf8'));
     assert.match(readFileSync(file, 'utf8'), /^Add-ClusterGroup Toy$/m);
     const grades = gradesOf(file, '--labs', week1, '--labs', week2);
     assert.match(grades, /^Ann +lab1 +solved [^]*^Ann +lab2 +not solved [^]*^2 submissions/m);
@@ -61,8 +64,8 @@ void test('a new trainee saves all work of the last one, under that name, before
     await lab.page.waitForFunction(() => JSON.stringify(localStorage).split('wsfcsim:solving:').length === 3);
     await lab.button(/^The file has arrived/).click();
     await lab.page.getByText('Nothing was removed').waitFor();
-    assert.match(readFileSync(await lab.saveWorkOf('Ann'), 'utf8'), /^labs: 3$/m);
     await lab.page.getByLabel('Name of the new trainee').fill('Bob');
+    assert.match(readFileSync(await lab.saveWorkOf('Ann'), 'utf8'), /^labs: 3$/m);
     await lab.confirmArrival();
     await lab.page.getByText('0 of 2 solved').waitFor();
     await lab.arrive(`${home}week2.html#lab=lab1`);
@@ -89,6 +92,46 @@ void test('work is not handed in under another name by mistake', () =>
     await examine(lab, 'other-name'); // the dialog is still open
     await lab.button('Begin as a new trainee').click();
     assert.equal(await lab.page.getByLabel('Name of the last trainee').inputValue(), 'Ann');
+    assert.equal(await lab.page.getByLabel('Name of the new trainee').inputValue(), 'Bob');
+    await lab.page.getByLabel('Name of the last trainee').fill('Bob');
+    await lab.button('Save the work').click();
+    await lab.page.getByLabel('Bob did this work, and not Ann').waitFor(); // nothing was saved
+  }));
+
+void test('an open tab asks who is there after all labs were submitted', () =>
+  visitAt('week1.html#lab=lab1', async (lab, home) => {
+    await solve(lab, 'A');
+    await lab.button('Course').click();
+    await lab.button('Submit all labs').click();
+    await lab.giveName('Ann-Kathrin Müller-Lüdenscheidt');
+    await lab.download(() => lab.page.keyboard.press('Enter'));
+    await lab.page.getByText('Is this your work?').waitFor();
+    await examine(lab, 'handed-in');
+    await lab.page.reload();
+    await lab.page.getByText('Is this your work?').waitFor();
+    await lab.page.goto(`${home}week1.html#lab=lab2`);
+    await lab.button('Yes, continue my work').click();
+    await lab.page.getByText('Lab 2 of').waitFor();
+    await lab.loaded();
+    await examine(lab, 'name-at-the-top');
+    await lab.button(/Ann-Kathrin/).click();
+    await lab.page.getByRole('heading', { name: 'Begin as a new trainee' }).waitFor();
+  }));
+
+void test('an open tab asks who is there after a long pause, and saves work without a name', () =>
+  visitAt('week1.html#lab=lab1', async (lab) => {
+    await solve(lab, 'A');
+    await lab.button('Course').click();
+    await lab.page.evaluate(() => {
+      const later = Date.now() + 16 * 60_000;
+      Date.now = () => later;
+    });
+    await lab.button('No, I am a new trainee').click();
+    await lab.page.keyboard.type('Bob');
+    const file = await lab.download(() => lab.page.keyboard.press('Enter'));
+    assert.match(gradesOf(file, '--labs', week1), /^Unknown [\d .-]+ lab1 +solved /m);
+    await lab.confirmArrival();
+    await lab.button(/Trainee: ?Bob/).waitFor({ state: 'attached' });
   }));
 
 void test('the only user of a computer is asked only once', () =>

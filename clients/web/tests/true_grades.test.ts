@@ -58,6 +58,24 @@ void test('the rest of a pipeline or of pasted lines is not dropped without a qu
     assert.match(gradesOf(await lab.submitAll('Ann')), /^Ann +drain-before-a-reboot +solved /m);
   }));
 
+void test('a submission has the last of the pasted lines that were let finish', () =>
+  visit(`${writePage('exam.html', '--exam')}#lab=drain-before-a-reboot`, {}, async (lab) => {
+    await lab.loaded();
+    await lab.button('Pause').click();
+    await lab.send(
+      'Suspend-ClusterNode NODE1 -Drain -Wait\nRestart-Computer NODE1 -Force -Wait\nResume-ClusterNode NODE1',
+    );
+    await lab.page.getByText('2 more after it').waitFor();
+    const asked = lab.page.waitForEvent('dialog');
+    await lab.page.close({ runBeforeUnload: true });
+    await (await asked).dismiss();
+    await lab.button('Submit').click();
+    await lab.giveName('Ann');
+    await lab.page.keyboard.press('Enter');
+    const file = await lab.download(() => lab.button('Let them finish').click());
+    assert.match(gradesOf(file), /^Ann +drain-before-a-reboot +solved /m);
+  }));
+
 void test('help counts until the lab is first solved, also after a restart', () =>
   visit(`${ownCourse}#lab=lab1`, {}, async (lab) => {
     await lab.loaded();

@@ -94,6 +94,7 @@ export function Course(): JSX.Element {
     <Dialog title={contents.value.title ?? 'Failover clustering and live migration'} wide>
       <div class="course-head">
         <p>
+          {isExam && <b>This is an examination. </b>}
           Each lab gives you a simulated Hyper-V cluster and a task. Solve it with the menus or with the
           cmdlets of a real cluster.{' '}
           {contents.value.server && (

@@ -53,7 +53,7 @@ function Restart(): JSX.Element {
   return (
     <Question
       title="Restart?"
-      text={`The cluster returns to its first state, and your commands in it are discarded.${source?.kind === 'lab' && !isExam ? ' Hints and a solution that you have seen still count.' : ''}`}
+      text={`The cluster returns to its first state, and your commands in it are discarded.${source?.kind === 'lab' && !isExam ? ' Hints and a solution that you have seen still count, and so does an attempt that solved the lab.' : ''}`}
       yes="Restart"
       onYes={() => source && restart(source)}
     />

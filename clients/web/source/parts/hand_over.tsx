@@ -1,5 +1,5 @@
 // The dialogs around a change of trainee, and before a server drops its lab. state/trainee.ts has the rules.
-import { type Signal, useSignal } from '@preact/signals';
+import { type Signal, signal, useSignal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { countText, errorText } from '../format';
@@ -7,9 +7,11 @@ import { download, fileName } from '../state/download';
 import { isExam } from '../state/exam';
 import type { Work } from '../state/progress';
 import { admitTrainee, dialog, replaceCluster, save, submissionOf, wanted } from '../state/session';
-import { submissionFile } from '../state/submitting';
+import { submissionFile, submitted } from '../state/submitting';
 import {
   beginNewTrainee,
+  isSameName,
+  nameForUnknown,
   nameTrainee,
   type SavedFile,
   stopAskingWhoIsThere,
@@ -21,37 +23,54 @@ import {
 import { closeDialog, Dialog } from './dialog';
 import { NameField } from './name_field';
 
+/** The name of somebody who found the last trainee's work when submitting. */
+export const newcomer = signal('');
+
 /** For a browser or a frame that does not download. */
 export function FileText({ file }: { file: SavedFile }): JSX.Element {
   return (
     <label class="field">
-      If the file has not arrived, copy this text into a file of your own
+      Copy this text into a file of your own
       <textarea readOnly rows={4} value={file.text} onFocus={(event) => event.currentTarget.select()} />
     </label>
   );
 }
 
+/** The text is hidden at first, because the next trainee may be looking. */
+function SentFile({ file }: { file: SavedFile }): JSX.Element {
+  return (
+    <>
+      <p role="status">
+        The work was sent to the downloads as <b>{fileName(file.name)}</b>. Check that the file is there. It
+        is meant for the trainer.
+      </p>
+      <details>
+        <summary>If the file has not arrived</summary>
+        <FileText file={file} />
+      </details>
+    </>
+  );
+}
+
 interface SaveProps<File extends SavedFile> {
-  nameLabel: string;
-  write: (trainee: string) => Promise<File>;
+  write: () => Promise<File>;
   file: Signal<File | undefined>;
   problem: Signal<string | undefined>;
   /** What follows once the file has arrived. */
   action: string;
   onArrived: () => void;
-  /** Further fields of the second step. */
-  children?: ComponentChildren;
+  /** The fields of the first step. */
+  children: ComponentChildren;
 }
 
 /** First the work goes into a file. Then the user confirms that it has arrived. */
 function SaveFirst<File extends SavedFile>(props: SaveProps<File>): JSX.Element {
-  const { nameLabel, write, file, problem, action, onArrived, children } = props;
-  const name = useSignal(traineeName() ?? '');
+  const { write, file, problem, action, onArrived, children } = props;
   const back = useRef<HTMLButtonElement>(null);
   // A second Enter must not confirm a file that nobody has looked for.
   useLayoutEffect(() => back.current?.focus(), [file.value]);
   const saveFile = async (): Promise<void> => {
-    file.value = await write(name.value.trim());
+    file.value = await write();
     problem.value = undefined;
     download(file.value.name, file.value.text);
   };
@@ -62,18 +81,7 @@ function SaveFirst<File extends SavedFile>(props: SaveProps<File>): JSX.Element 
   };
   return (
     <form onSubmit={onSubmit}>
-      {file.value === undefined ? (
-        <NameField label={nameLabel} name={name} />
-      ) : (
-        <>
-          <p role="status">
-            The work of <b>{name.value}</b> was sent to the downloads as <b>{fileName(file.value.name)}</b>.
-            Check that the file is there. It is meant for the trainer.
-          </p>
-          <FileText file={file.value} />
-          {children}
-        </>
-      )}
+      {file.value === undefined ? children : <SentFile file={file.value} />}
       {problem.value !== undefined && (
         <p class="form-problem" role="alert">
           {problem.value}
@@ -100,6 +108,28 @@ function SaveFirst<File extends SavedFile>(props: SaveProps<File>): JSX.Element 
   );
 }
 
+/** A newcomer may type their own name here, which would give them the work. */
+function LastName({ last, next }: { last: Signal<string>; next: string }): JSX.Element {
+  const [owner, name] = [traineeName(), last.value.trim()];
+  const isDoubtful =
+    name !== '' && !isSameName(name, owner ?? '') && (owner !== undefined || isSameName(name, next));
+  return (
+    <>
+      <NameField
+        label="Name of the last trainee, who did this work (if known)"
+        name={last}
+        optional
+        autofocus={false}
+      />
+      {isDoubtful && (
+        <label class="tick-box">
+          <input type="checkbox" required /> {name} did this work{owner !== undefined && `, and not ${owner}`}
+        </label>
+      )}
+    </>
+  );
+}
+
 /** Such as "3 labs and 1 sandbox". */
 function amountOf(work: Work[]): string {
   const count = (kind: string): number =>
@@ -121,8 +151,11 @@ export function NewTrainee(): JSX.Element {
   const file = useSignal<TraineeFile | undefined>(undefined);
   const problem = useSignal<string | undefined>(undefined);
   const hasWork = useSignal(work.length > 0);
-  const next = useSignal('');
-  const write = (trainee: string): Promise<TraineeFile> => {
+  const next = useSignal(newcomer.peek());
+  const last = useSignal(traineeName() ?? '');
+  useLayoutEffect(() => () => void (newcomer.value = ''), []);
+  const write = (): Promise<TraineeFile> => {
+    const trainee = last.value.trim() || (traineeName() ?? nameForUnknown());
     save();
     return traineeFile(trainee, (attempt) => submissionOf(attempt, trainee));
   };
@@ -133,7 +166,7 @@ export function NewTrainee(): JSX.Element {
     file.value = undefined;
     hasWork.value = true;
   };
-  const nextName = <NameField label="Name of the new trainee (optional)" name={next} optional />;
+  const nextName = <NameField label="Name of the new trainee" name={next} optional />;
   return (
     <Dialog title="Begin as a new trainee">
       <p>
@@ -143,15 +176,9 @@ export function NewTrainee(): JSX.Element {
         {work.length > 0 && `The work in ${amountOf(work)} is saved to a file first.`}
       </p>
       {hasWork.value ? (
-        <SaveFirst
-          nameLabel="Name of the last trainee, who did this work"
-          write={write}
-          file={file}
-          problem={problem}
-          action="remove the work"
-          onArrived={begin}
-        >
+        <SaveFirst write={write} file={file} problem={problem} action="remove the work" onArrived={begin}>
           {nextName}
+          <LastName last={last} next={next.value} />
         </SaveFirst>
       ) : (
         <form
@@ -184,6 +211,7 @@ export function WhoIsThere(): JSX.Element {
   };
   return (
     <Dialog title="Is this your work?" onClose={null}>
+      {submitted.value !== undefined && <SentFile file={submitted.value} />}
       <p>
         This browser has work{' '}
         {name !== undefined && (
@@ -213,9 +241,10 @@ export function LeaveLab(): JSX.Element {
   const file = useSignal<SavedFile | undefined>(undefined);
   const problem = useSignal<string | undefined>(undefined);
   const source = wanted.value;
-  const write = (trainee: string): Promise<SavedFile> => {
-    nameTrainee(trainee);
-    return submissionFile(trainee);
+  const name = useSignal(traineeName() ?? '');
+  const write = (): Promise<SavedFile> => {
+    nameTrainee(name.value.trim());
+    return submissionFile(name.value.trim());
   };
   return (
     <Dialog title="Save your work first">
@@ -223,13 +252,14 @@ export function LeaveLab(): JSX.Element {
         A server has only the work in its open lab. Starting &quot;{source?.title}&quot; replaces that work.
       </p>
       <SaveFirst
-        nameLabel="Your name"
         write={write}
         file={file}
         problem={problem}
         action="start it"
         onArrived={() => source && void replaceCluster(source)}
-      />
+      >
+        <NameField label="Your name" name={name} />
+      </SaveFirst>
     </Dialog>
   );
 }

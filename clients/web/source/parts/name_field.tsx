@@ -5,15 +5,16 @@ interface NameFieldProps {
   label: string;
   name: Signal<string>;
   optional?: boolean;
+  autofocus?: boolean;
 }
 
 /** A trainee's name. The browser must not suggest that of another trainee. */
-export function NameField({ label, name, optional = false }: NameFieldProps): JSX.Element {
+export function NameField({ label, name, optional = false, autofocus = true }: NameFieldProps): JSX.Element {
   return (
     <label class="field">
       {label}
       <input
-        autofocus={!optional}
+        autofocus={autofocus}
         required={!optional}
         autocomplete="off"
         pattern=".*\S.*"

@@ -6,14 +6,19 @@ import { isExam } from '../state/exam';
 import { frame } from '../state/picture';
 import { contents, dialog, openSolvingAttempt, otherSolvingAttempt } from '../state/session';
 import { labsToSubmit, otherToSubmit, submit, submitCourse, submitOther } from '../state/submitting';
-import { traineeName } from '../state/trainee';
+import { isSameName, traineeName } from '../state/trainee';
 import { Dialog } from './dialog';
+import { newcomer } from './hand_over';
 import { NameField } from './name_field';
 
 /** Somebody who has not begun as a new trainee would hand in the last one's work. */
 function OwnName({ name }: { name: Signal<string> }): JSX.Element {
   const owner = contents.value.server ? undefined : traineeName();
-  const isOther = owner !== undefined && owner.toLowerCase() !== name.value.trim().toLowerCase();
+  const isOther = owner !== undefined && !isSameName(owner, name.value);
+  const beginAnew = (): void => {
+    newcomer.value = name.value;
+    dialog.value = 'newTrainee';
+  };
   return (
     <>
       <NameField label="Your name" name={name} />
@@ -21,7 +26,7 @@ function OwnName({ name }: { name: Signal<string> }): JSX.Element {
         <>
           <p>
             The work in this browser is that of <b>{owner}</b>.{' '}
-            <button type="button" onClick={() => (dialog.value = 'newTrainee')}>
+            <button type="button" onClick={beginAnew}>
               Begin as a new trainee
             </button>
           </p>

@@ -6,8 +6,9 @@ import type { Clock, Frame } from '../connection';
 import { clockText } from '../format';
 import { openedForm } from '../state/open_form';
 import { frame as latestFrame, onlyWatches } from '../state/picture';
-import { changeClock, dialog, loading, obstacle, run, saveScenario, step } from '../state/session';
+import { changeClock, contents, dialog, loading, obstacle, run, saveScenario, step } from '../state/session';
 import { isDark, switchTheme } from '../state/theme';
+import { shownName } from '../state/trainee';
 import { focusConsole } from '../state/typed_lines';
 import { Icon, type IconName } from './icon';
 
@@ -87,6 +88,21 @@ function ClockControls({ frame: { clock, time, ticking } }: { frame: Frame }): J
   );
 }
 
+/** A newcomer at an open tab sees whose work it has. */
+function Trainee(): JSX.Element | null {
+  const name = shownName.value;
+  if (name === undefined || contents.value.server) return null;
+  return (
+    <button
+      title={`This is the work of ${name}. Click if you are somebody else.`}
+      onClick={() => (dialog.value = 'newTrainee')}
+    >
+      <Icon name="person" label="Trainee:" />
+      <span class="trainee">{name}</span>
+    </button>
+  );
+}
+
 export function Toolbar({ frame }: { frame: Frame | undefined }): JSX.Element {
   useEffect(() => {
     addEventListener('keydown', onShortcut);
@@ -103,6 +119,7 @@ export function Toolbar({ frame }: { frame: Frame | undefined }): JSX.Element {
           <Icon name="course" />
           Course
         </button>
+        <Trainee />
       </div>
       {frame !== undefined && <ClockControls frame={frame} />}
       <div class="toolbar-group">

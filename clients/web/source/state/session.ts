@@ -24,8 +24,8 @@ import {
   type Work,
 } from './progress';
 import { beginSaving, discard, isInOtherTab, noteSolvingWork, store, takeOver } from './saving';
-import { keep, recallText, watchOtherTabs } from './storage';
-import { mustAskWhoIsThere, plainText } from './trainee';
+import { askBeforeLeaving, keep, recallText, watchOtherTabs } from './storage';
+import { confirmWhoIsThere, mustAskWhoIsThere, plainText } from './trainee';
 import { hasHelp, typedLinesOf } from './work_text';
 
 export const contents = signal<Contents>({ version: '', server: false, sources: [] });
@@ -189,9 +189,13 @@ function askToLeave(source: Source): void {
 
 let postponed: (() => unknown) | undefined;
 
+function wouldLeaveCommandsUndone(): boolean {
+  return commandsAreToCome() && frame.value?.lab?.solved === false && canSkipWait();
+}
+
 /** Asks first if `action` would leave commands of an unsolved lab undone. They might also be an endless loop. */
 export function afterCommands<Result>(action: () => Result): Result | undefined {
-  if (!commandsAreToCome() || frame.value?.lab?.solved !== false || !canSkipWait()) return action();
+  if (!wouldLeaveCommandsUndone()) return action();
   postponed = action;
   dialog.value = 'stillRunning';
   return undefined;
@@ -248,8 +252,13 @@ function noteSolved(name: string): void {
   if (source?.name === name && connection.work !== undefined) noteSolvingWork(source, connection.work());
 }
 
+/** Whether the address changed while the page asked who is there. */
+let wasLinkedMeanwhile = false;
+
 /** Opens the lab of the page's address, or else what was open last, or else the course. */
 function openLinked(sources: Source[]): Promise<void> | undefined {
+  wasLinkedMeanwhile = obstacle.value === 'whoIsThere';
+  if (wasLinkedMeanwhile) return undefined;
   const name = linkedName();
   const linked = name === undefined ? undefined : linkedSource(name, sources);
   const chosen = linked ?? sourceOfKey(recallText('opened') ?? '', sources);
@@ -278,10 +287,11 @@ function followOtherTabs(): void {
 
 /** The person at the computer owns the stored work. */
 export function admitTrainee(): Promise<void> | undefined {
-  const { sources } = contents.value;
+  confirmWhoIsThere();
   obstacle.value = undefined;
-  addEventListener('hashchange', () => void openLinked(sources));
-  return openLinked(sources);
+  if (opened.value === undefined || wasLinkedMeanwhile) return openLinked(contents.value.sources);
+  followOtherTabs();
+  return undefined;
 }
 
 /** Waits for nothing before it opens the first cluster, because opening closes the user's dialog. */
@@ -298,7 +308,9 @@ export async function begin(pageContents: Contents, simulator: Connection): Prom
     loading.value = false;
     return;
   }
+  addEventListener('hashchange', () => void openLinked(pageContents.sources));
   addEventListener('pagehide', save);
+  askBeforeLeaving(wouldLeaveCommandsUndone);
   const isTicking = computed(() => frame.value?.ticking === true);
   setInterval(() => isTicking.value && save(), 2000);
   isTicking.subscribe(save);

@@ -168,6 +168,13 @@ export function watchOtherTabs(listener: () => void): void {
     addEventListener(type, () => (isOutdated() ? startAfresh() : listener()));
 }
 
+/** Lets the browser ask before it closes or reloads the page, unless the page itself starts afresh. */
+export function askBeforeLeaving(isNeeded: () => boolean): void {
+  addEventListener('beforeunload', (event) => {
+    if (!isLeaving && isNeeded()) event.preventDefault();
+  });
+}
+
 /** The page saves its work when it is left, so nothing is kept from here on. */
 function startAfresh(): void {
   isLeaving = true;

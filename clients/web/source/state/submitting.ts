@@ -1,9 +1,10 @@
 // The files that a trainee hands in.
 import { effect, signal } from '@preact/signals';
 import { countText } from '../format';
+import { askWhoIsThere } from './absence';
 import { attemptOf, attemptsToSubmit, courseFile } from './course_file';
 import { download, fileName } from './download';
-import { frame, problem } from './picture';
+import { frame, problem, refresh } from './picture';
 import type { Work } from './progress';
 import {
   afterCommands,
@@ -29,18 +30,20 @@ effect(() => {
 
 type Write = () => Promise<typeof submitted.value>;
 
-async function send(write: Write): Promise<void> {
+async function send(write: Write, isAll: boolean): Promise<void> {
   dialog.value = undefined;
+  await refresh(); // the simulator may not have reported the last command yet
   save();
   const file = await write();
   if (file === undefined) return;
   download(file.name, file.text);
   submitted.value = { ...file, name: fileName(file.name) };
+  if (isAll) askWhoIsThere();
 }
 
-function handIn(trainee: string, write: Write): void {
+function handIn(trainee: string, write: Write, isAll = false): void {
   nameTrainee(trainee);
-  void afterCommands(() => attempt(() => send(write)));
+  void afterCommands(() => attempt(() => send(write, isAll)));
 }
 
 export async function submissionFile(trainee: string): Promise<SavedFile> {
@@ -58,12 +61,13 @@ export function labsToSubmit(): number {
 }
 
 export function submitCourse(trainee: string): void {
-  handIn(trainee, async () => {
+  const write: Write = async () => {
     const attempts = attemptsToSubmit(contents.value.sources);
     const { text, labs, leftOut } = await courseFile(trainee, attempts, (one) => submissionOf(one, trainee));
     if (leftOut.length > 0) problem.value = leftOut.map(({ reason }) => reason).join(' ');
     return labs > 0 ? { name: courseFileName(trainee), text, content: countText(labs, 'lab') } : undefined;
-  });
+  };
+  handIn(trainee, write, true);
 }
 
 /** Work in a lab becomes a submission, which needs the trainee's name. */

@@ -3,6 +3,7 @@
 // All work in a store (storage.ts) belongs to one trainee, so the page asks who is there before it opens any.
 // Restart and Undo discard the current work in one lab. Nothing else is removed until it is in a file, and the
 // user has confirmed that the file has arrived. A page cannot see whether a download did.
+import { signal } from '@preact/signals';
 import type { Attempt } from '../connection';
 import { attemptOf, courseFile } from './course_file';
 import { isExam } from './exam';
@@ -14,8 +15,21 @@ export function traineeName(): string | undefined {
   return recallText('trainee');
 }
 
+/** For the toolbar, which must not read the storage for each frame. */
+export const shownName = signal(traineeName());
+
+export function isSameName(one: string, other: string): boolean {
+  return one.trim().toLowerCase() === other.trim().toLowerCase();
+}
+
+/** For work whose trainee gave no name. The time keeps two such trainees apart. */
+export function nameForUnknown(): string {
+  return `Unknown ${new Date().toLocaleString('sv').replaceAll(':', '.')}`;
+}
+
 export function nameTrainee(name: string): void {
   keep('trainee', name);
+  shownName.value = name;
 }
 
 /** It stays the same while only time passes. */
@@ -32,9 +46,20 @@ export function workOfTrainee(): Work[] {
   return [...found.values()];
 }
 
-/** Whether somebody else may have left the stored work. */
+/** Whether somebody else may have left the stored work. A reload does not avoid the question. */
 export function mustAskWhoIsThere(): boolean {
-  return !isReloaded && recall('has-one-user') !== true && workOfTrainee().length > 0;
+  const mayBeAnother = !isReloaded || recall('may-have-left') === true;
+  return mayBeAnother && recall('has-one-user') !== true && workOfTrainee().length > 0;
+}
+
+/** The trainee may have left. Returns whether the page must ask who is there. */
+export function doubtWhoIsThere(): boolean {
+  keep('may-have-left', workOfTrainee().length > 0);
+  return mustAskWhoIsThere();
+}
+
+export function confirmWhoIsThere(): void {
+  keep('may-have-left', false);
 }
 
 export function stopAskingWhoIsThere(): void {
