@@ -116,4 +116,6 @@ export interface Connection {
   submissionOf?(attempt: Attempt, trainee: string): Promise<string>;
   /** What `load` needs to get back to the last frame or answer. A server keeps the work itself. */
   work?(): string;
+  /** Resolves when `work` has every command that was sent. A frame does not wait for a slow one. */
+  catchUp?(): Promise<void>;
 }

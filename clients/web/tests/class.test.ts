@@ -54,6 +54,7 @@ void test('one file holds all labs, with the attempts that solved them', () =>
     assert.equal(await buttons.innerText(), 'Download all labs (2)'); // it is the only one
     await lab.page.keyboard.press('Escape');
     await lab.button('Submit').click();
+    assert.equal(await buttons.last().innerText(), 'Download the submission'); // Enter takes all labs
     await assertTidy(lab.page);
     await assertAccessible(lab.page);
     await lab.page

@@ -132,6 +132,8 @@ void test('an open tab asks who is there after a long pause, and saves work with
     assert.match(gradesOf(file, '--labs', week1), /^Unknown [\d .-]+ lab1 +solved /m);
     await lab.confirmArrival();
     await lab.button(/Trainee: ?Bob/).waitFor({ state: 'attached' });
+    await lab.page.reload();
+    await lab.page.getByText('0 of 2 solved').waitFor();
   }));
 
 void test('the only user of a computer is asked only once', () =>

@@ -76,6 +76,35 @@ void test('a submission has the last of the pasted lines that were let finish', 
     assert.match(gradesOf(file), /^Ann +drain-before-a-reboot +solved /m);
   }));
 
+/** On a slow computer, time passes between taking a typed line and beginning its command. */
+function slowWorkers(): void {
+  const create = URL.createObjectURL.bind(URL);
+  const slow = `addEventListener('message', ({ data }) => {
+    for (const until = Date.now() + 1000; data.call?.name === 'run' && Date.now() < until; );
+  });`;
+  URL.createObjectURL = (blob: Blob) =>
+    create(blob.type === 'text/javascript' ? new Blob([slow, blob], { type: blob.type }) : blob);
+}
+
+void test('a line that is typed but has not begun is not lost by leaving the lab', () =>
+  visit(
+    `${writePage('exam.html', '--exam')}#lab=drain-before-a-reboot`,
+    { before: slowWorkers },
+    async (lab) => {
+      await lab.loaded();
+      await lab.button('Pause').click();
+      await lab.send(
+        'Suspend-ClusterNode NODE1 -Drain -Wait\nRestart-Computer NODE1 -Force -Wait\nResume-ClusterNode NODE1',
+      );
+      await lab.page.getByText('2 more after it').waitFor();
+      await lab.button('Next lab').click();
+      await lab.button('Let them finish').click();
+      await lab.page.getByText('Lab 16 of').waitFor();
+      await lab.loaded();
+      assert.match(gradesOf(await lab.submitAll('Ann')), /^Ann +drain-before-a-reboot +solved /m);
+    },
+  ));
+
 void test('help counts until the lab is first solved, also after a restart', () =>
   visit(`${ownCourse}#lab=lab1`, {}, async (lab) => {
     await lab.loaded();

@@ -68,25 +68,30 @@ export function Submit({ allLabs }: { allLabs: boolean }): JSX.Element {
   };
   // After "Submit all labs" and in an examination, Enter must not hand in a single lab.
   const onlyCourse = count > 0 && (allLabs || isExam);
+  const isCourseFirst = onlyCourse || count > 1;
+  const thisLab = !onlyCourse && (
+    <button key="lab" class={isCourseFirst ? undefined : 'primary'}>
+      Download the submission
+    </button>
+  );
+  const course = count > 0 && (
+    <button key="course" id="submit-course" class={isCourseFirst ? 'primary' : undefined}>
+      Download all labs ({count})
+    </button>
+  );
   return (
     <Dialog title="Submit your work">
       <form onSubmit={onSubmit}>
         <p>
-          The file holds your commands with their times, and which help you used. Your trainer replays it to
-          grade it.{' '}
+          The file holds your commands with their times{isExam ? '' : ', and which help you used'}. Your
+          trainer replays it to grade it.{' '}
           {count > 0 &&
             `One file can hold all labs that you have worked on, each with ${isExam ? 'its current work' : 'the last attempt that solved it, if there is one'}.`}
         </p>
+        {isCourseFirst && !onlyCourse && <p>&quot;Download the submission&quot; saves only the open lab.</p>}
         {!onlyCourse && <Standing />}
         <OwnName name={trainee} />
-        <div class="button-row">
-          {!onlyCourse && <button class="primary">Download the submission</button>}
-          {count > 0 && (
-            <button id="submit-course" class={onlyCourse ? 'primary' : undefined}>
-              Download all labs ({count})
-            </button>
-          )}
-        </div>
+        <div class="button-row">{isCourseFirst ? [course, thisLab] : [thisLab, course]}</div>
       </form>
     </Dialog>
   );

@@ -26,7 +26,7 @@ import {
 import { beginSaving, discard, isInOtherTab, noteSolvingWork, store, takeOver } from './saving';
 import { askBeforeLeaving, keep, recallText, watchOtherTabs } from './storage';
 import { confirmWhoIsThere, mustAskWhoIsThere, plainText } from './trainee';
-import { hasHelp, typedLinesOf } from './work_text';
+import { commandsOf, hasHelp, typedLinesOf } from './work_text';
 
 export const contents = signal<Contents>({ version: '', server: false, sources: [] });
 /** What was opened in this page. On a server, the cluster may have come from elsewhere. */
@@ -100,6 +100,13 @@ export function save(): void {
   if (!loading.peek()) storeWork();
 }
 
+/** The simulator may not have reported the last command yet. If it fails, the work is that of its last report. */
+export async function saveRunningCommands(): Promise<void> {
+  if (running.value === 0) return;
+  await connection.catchUp?.().catch(() => undefined);
+  storeWork();
+}
+
 /** The attempt whose help counts for the next one. */
 function earlierAttempt(source: Source): Attempt | undefined {
   const solving = solvingAttempt(source, contents.value.sources);
@@ -165,7 +172,7 @@ function openWith(source: Source, findWork: () => Work | undefined): Promise<voi
   keep('opened', sourceKey(source));
   // The course can be used while a cluster is built. Two loads at once could save work under the wrong name.
   const opening = lastOpening.then(async () => {
-    if (running.value > 0) await refresh().then(storeWork); // the simulator may not have reported the command yet
+    await saveRunningCommands();
     await attempt(() => load(source, findWork));
     if (opening !== lastOpening) return;
     offersSolvingAttempt.value = workIn(source) !== undefined && otherSolvingAttempt() !== undefined;
@@ -252,6 +259,11 @@ function noteSolved(name: string): void {
   if (source?.name === name && connection.work !== undefined) noteSolvingWork(source, connection.work());
 }
 
+/** The sandbox behind the course is open without having been chosen. */
+function isUnused(source: Source | undefined): boolean {
+  return source === undefined || (source.kind === 'scenario' && workIn(source) === undefined);
+}
+
 /** Whether the address changed while the page asked who is there. */
 let wasLinkedMeanwhile = false;
 
@@ -266,7 +278,7 @@ function openLinked(sources: Source[]): Promise<void> | undefined {
   const opening = first && open(first);
   if (name !== undefined && linked === undefined)
     problem.value = `The link names "${name}", but this page has no such lab.`;
-  else if (chosen === undefined && labs.value.length > 0) dialog.value = 'course';
+  else if (linked === undefined && isUnused(chosen) && labs.value.length > 0) dialog.value = 'course';
   return opening;
 }
 
@@ -351,9 +363,11 @@ export function runForAnswer(line: string, isNext: boolean): Promise<Answer> {
 export async function runTyped(text: string): Promise<Answer['result']> {
   const start = (entry: RunningEntry): Promise<Answer> =>
     connection.type?.(text, (output) => entry.print(output)) ?? connection.run(text);
-  // A single cmdlet becomes several commands only for a list or a wildcard.
+  const work = (): string => connection.work?.() ?? '';
+  const before = commandsOf(work());
+  // A single cmdlet becomes several commands only for a list or a wildcard. It may not have begun, though.
   const mayHaveMore = (): boolean =>
-    /[|;{(,*$\n]/.test(text) && typedLinesOf(connection.work?.() ?? '').at(-1) !== text;
+    /[|;{(,*$\n]/.test(text) ? typedLinesOf(work()).at(-1) !== text : commandsOf(work()) === before;
   return (await withCommandsToCome(mayHaveMore, () => show(text, start))).result;
 }
 

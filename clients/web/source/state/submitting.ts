@@ -4,7 +4,7 @@ import { countText } from '../format';
 import { askWhoIsThere } from './absence';
 import { attemptOf, attemptsToSubmit, courseFile } from './course_file';
 import { download, fileName } from './download';
-import { frame, problem, refresh } from './picture';
+import { frame, problem } from './picture';
 import type { Work } from './progress';
 import {
   afterCommands,
@@ -14,6 +14,7 @@ import {
   dialog,
   downloadWork,
   save,
+  saveRunningCommands,
   submission,
   submissionOf,
 } from './session';
@@ -32,7 +33,7 @@ type Write = () => Promise<typeof submitted.value>;
 
 async function send(write: Write, isAll: boolean): Promise<void> {
   dialog.value = undefined;
-  await refresh(); // the simulator may not have reported the last command yet
+  await saveRunningCommands();
   save();
   const file = await write();
   if (file === undefined) return;

@@ -14,6 +14,7 @@ export type Call =
   | { name: 'submission'; trainee: string }
   | { name: 'submissionOf'; attempt: Attempt; trainee: string }
   | { name: 'scenario' }
+  | { name: 'catchUp' }
   | { name: 'interrupt' | 'skipWait' | 'step' };
 
 export interface Request {

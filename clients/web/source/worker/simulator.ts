@@ -41,7 +41,7 @@ export class Simulator {
     else if (call.name === 'setClock') {
       engine.setClock(call.clock);
       this.speed = call.clock.speed;
-    } else engine.act(call.name);
+    } else if (call.name !== 'catchUp') engine.act(call.name);
     return undefined;
   }
 

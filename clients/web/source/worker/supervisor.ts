@@ -257,6 +257,10 @@ export class Supervisor implements Connection {
     return (await this.request({ name: 'submissionOf', attempt, trainee })) as string;
   }
 
+  async catchUp(): Promise<void> {
+    await this.request({ name: 'catchUp' });
+  }
+
   work(): string {
     return this.savedWork ?? '';
   }
