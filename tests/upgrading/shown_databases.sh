@@ -42,6 +42,12 @@ while read -r name; do
   expect 0 '' still_shows "$name" </dev/null
 done <names
 
+# The partition of a stored cluster stops pings.
+reached_from() {
+  sh "$root/tests/upgrading/dump_database.sh" "$wsfcsim" "$vectors/$1" | grep -a "^show host \"$2\".-.ReachedFrom"
+}
+expect 0 'ReachedFrom.\{N1, N2\}$' reached_from release-0.3.0/databases/forced-eviction-two-sides.db.gz N1
+
 # force NAME NODE: a stopped node shows its copy of the configuration only after a forced start.
 force() {
   rm -f t.db*
