@@ -37,18 +37,33 @@ void test('an answer in an examination counts although the trainee moves on at o
     assert.equal(await time(lab), start);
   }));
 
-void test('the rest of a pipeline or of pasted lines is not dropped without a question', () =>
-  visit(`${writePage('exam.html', '--exam')}#lab=drain-before-a-reboot`, {}, async (lab) => {
+/** The solution of the lab waits in the console. `joint` stands between its last two commands. */
+function withPastedSolution(
+  joint: string,
+  options: { before?: () => void },
+  use: (lab: LabPage) => Promise<void>,
+): Promise<void> {
+  return visit(`${writePage('exam.html', '--exam')}#lab=drain-before-a-reboot`, options, async (lab) => {
     await lab.loaded();
     await lab.button('Pause').click();
     await lab.send(
-      'Suspend-ClusterNode NODE1 -Drain -Wait\nRestart-Computer NODE1 -Force -Wait; Resume-ClusterNode NODE1',
+      `Suspend-ClusterNode NODE1 -Drain -Wait\nRestart-Computer NODE1 -Force -Wait${joint}Resume-ClusterNode NODE1`,
     );
-    await lab.page.getByText('1 more after it').waitFor();
-    await lab.button('Next lab').click();
-    await lab.button('Let them finish').click();
-    await lab.page.getByText('Lab 16 of').waitFor();
-    await lab.loaded();
+    await lab.page.getByText(/[12] more after it/).waitFor();
+    await use(lab);
+  });
+}
+
+async function finishAndGoOn(lab: LabPage): Promise<void> {
+  await lab.button('Next lab').click();
+  await lab.button('Let them finish').click();
+  await lab.page.getByText('Lab 16 of').waitFor();
+  await lab.loaded();
+}
+
+void test('the rest of a pipeline or of pasted lines is not dropped without a question', () =>
+  withPastedSolution('; ', {}, async (lab) => {
+    await finishAndGoOn(lab);
     await lab.send('while ($true) { Start-Sleep 1 }');
     await lab.page.getByText('The command runs').waitFor();
     await lab.button('Next lab').click();
@@ -59,13 +74,7 @@ void test('the rest of a pipeline or of pasted lines is not dropped without a qu
   }));
 
 void test('a submission has the last of the pasted lines that were let finish', () =>
-  visit(`${writePage('exam.html', '--exam')}#lab=drain-before-a-reboot`, {}, async (lab) => {
-    await lab.loaded();
-    await lab.button('Pause').click();
-    await lab.send(
-      'Suspend-ClusterNode NODE1 -Drain -Wait\nRestart-Computer NODE1 -Force -Wait\nResume-ClusterNode NODE1',
-    );
-    await lab.page.getByText('2 more after it').waitFor();
+  withPastedSolution('\n', {}, async (lab) => {
     const asked = lab.page.waitForEvent('dialog');
     await lab.page.close({ runBeforeUnload: true });
     await (await asked).dismiss();
@@ -87,23 +96,10 @@ function slowWorkers(): void {
 }
 
 void test('a line that is typed but has not begun is not lost by leaving the lab', () =>
-  visit(
-    `${writePage('exam.html', '--exam')}#lab=drain-before-a-reboot`,
-    { before: slowWorkers },
-    async (lab) => {
-      await lab.loaded();
-      await lab.button('Pause').click();
-      await lab.send(
-        'Suspend-ClusterNode NODE1 -Drain -Wait\nRestart-Computer NODE1 -Force -Wait\nResume-ClusterNode NODE1',
-      );
-      await lab.page.getByText('2 more after it').waitFor();
-      await lab.button('Next lab').click();
-      await lab.button('Let them finish').click();
-      await lab.page.getByText('Lab 16 of').waitFor();
-      await lab.loaded();
-      assert.match(gradesOf(await lab.submitAll('Ann')), /^Ann +drain-before-a-reboot +solved /m);
-    },
-  ));
+  withPastedSolution('\n', { before: slowWorkers }, async (lab) => {
+    await finishAndGoOn(lab);
+    assert.match(gradesOf(await lab.submitAll('Ann')), /^Ann +drain-before-a-reboot +solved /m);
+  }));
 
 void test('help counts until the lab is first solved, also after a restart', () =>
   visit(`${ownCourse}#lab=lab1`, {}, async (lab) => {
