@@ -63,7 +63,10 @@ class Classroom {
 
   private get work(): Work {
     const key = `${this.place.lab}: ${this.goal}`;
-    const work = this.store.get(key) ?? { current: [] };
+    // A lab2 with the same checks is this lab under its earlier name, if the page has no lab2.
+    const isRenamed = this.pages[this.place.page]?.lab2 === undefined;
+    const earlier = isRenamed ? this.store.get(`lab2: ${this.goal}`) : undefined;
+    const work = this.store.get(key) ?? { current: earlier?.current ?? [] };
     this.store.set(key, work);
     return work;
   }
