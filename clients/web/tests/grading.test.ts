@@ -73,7 +73,7 @@ void test('a class is solved, submitted and graded in the browser', () =>
     await drop(lab, files);
     await assertAsCommandLine(lab, ...files);
     assert.equal(await lab.page.locator('td.solved').count(), 2);
-    await lab.page.getByLabel('Trainee').selectOption('Zoë');
+    await lab.page.getByRole('combobox', { name: 'Trainee' }).selectOption('Zoë');
     assert.match(await lab.page.locator('.grades pre').innerText(), /Move-Cluster.*<b>moved<\/b>/s);
     assert.equal(await lab.page.locator('.grades b').count(), 0);
     await lab.page.setViewportSize({ width: 1366, height: 1000 });
