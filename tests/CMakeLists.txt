@@ -357,7 +357,7 @@ set(slow_tests
   # It waits in real time.
   await_turns
   # They play the scenarios once more.
-  kept_rows dashboard_scenarios reports outage_view sliced_scenarios logged_changes
+  kept_rows dashboard_scenarios reports outage_view sliced_scenarios logged_changes touched_values
   # They test the tools.
   queue build_cache launcher fetch_powershell source_packages units
   digests_must_fail layers_must_fail lint_must_fail requirements_must_fail symbols_must_fail)

@@ -45,10 +45,15 @@ struct lab_attempt {
   struct parsed_check *parsed;
   struct lab_check *checks;
   struct lab_history *history;
+  struct sight_memory arrays; /* of the sights; a copy of the history has them at its end */
 };
 
-static size_t history_size(const struct lab_attempt *attempt) {
+static size_t sights_end(const struct lab_attempt *attempt) {
   return sizeof(struct lab_history) + attempt->count * sizeof(struct course_sight);
+}
+
+static size_t history_size(const struct lab_attempt *attempt) {
+  return sights_end(attempt) + attempt->arrays.size;
 }
 
 static bool parse_check(struct lab_attempt *attempt, size_t i) {
@@ -99,6 +104,7 @@ void lab_attempt_free(struct lab_attempt *attempt) {
   free(attempt->parsed);
   free(attempt->checks);
   free(attempt->history);
+  free(attempt->arrays.bytes);
   lab_free(attempt->lab);
   free(attempt);
 }
@@ -128,6 +134,28 @@ static bool begin_check(struct scenario *reader, struct parsed_check *parsed,
   bool ok = !parsed->ahead || course_check_begin(reader, &parsed->words, sight);
   reader->reads_ahead = false;
   return ok;
+}
+
+static void lay_out_sights(struct lab_attempt *attempt, struct sight_memory *memory) {
+  for (size_t i = 0; i < attempt->count; i++)
+    if (attempt->parsed[i].historic)
+      course_check_lay_out(&attempt->history->sights[i], memory);
+}
+
+/* An attempt that begins again keeps its block, because copies of its sights point into it. */
+static bool give_sights_arrays(struct lab_attempt *attempt, const struct cluster *cluster) {
+  struct sight_memory memory = {.at_task = cluster};
+  lay_out_sights(attempt, &memory);
+  if (attempt->arrays.bytes == NULL || attempt->arrays.size != memory.size) {
+    free(attempt->arrays.bytes);
+    attempt->arrays = (struct sight_memory){.bytes = malloc(memory.size + 1)};
+  }
+  if (attempt->arrays.bytes == NULL)
+    return false;
+  attempt->arrays = (struct sight_memory){.at_task = cluster,
+                                          .bytes = memset(attempt->arrays.bytes, 0, memory.size)};
+  lay_out_sights(attempt, &attempt->arrays);
+  return true;
 }
 
 /* A lab of 0.2.0 cannot have `permit faults`, so it keeps its grades, also if its task is to rename
@@ -168,7 +196,8 @@ bool lab_attempt_begin(struct lab_attempt *attempt, struct world *world,
       lab_error_at(attempt->lab, attempt->lab->checks.items[i], reader->error, error);
       return false;
     }
-  if (!note_names(attempt, world_view(world, 0))) {
+  if (!give_sights_arrays(attempt, world_view(world, 0)) ||
+      !note_names(attempt, world_view(world, 0))) {
     snprintf(error, LAB_ERROR_SIZE, "out of memory");
     return false;
   }
@@ -257,11 +286,13 @@ struct lab_history *lab_attempt_remember(const struct lab_attempt *attempt) {
 }
 
 void lab_attempt_remember_in(const struct lab_attempt *attempt, struct lab_history *history) {
-  memcpy(history, attempt->history, history_size(attempt));
+  memcpy(history, attempt->history, sights_end(attempt));
+  memcpy((char *)history + sights_end(attempt), attempt->arrays.bytes, attempt->arrays.size);
 }
 
 void lab_attempt_recall(struct lab_attempt *attempt, const struct lab_history *history) {
-  memcpy(attempt->history, history, history_size(attempt));
+  memcpy(attempt->history, history, sights_end(attempt));
+  memcpy(attempt->arrays.bytes, (const char *)history + sights_end(attempt), attempt->arrays.size);
   attempt->following = true;
 }
 

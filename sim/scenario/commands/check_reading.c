@@ -48,10 +48,8 @@ bool check_pattern_matches(struct scenario *scenario, enum object_kind kind,
     }
   if (!is_watched)
     return matches > 0 || scenario_find(scenario, pattern, kind, last);
-  return (matches > 0 && matches <= WATCHED_GUESTS_MAX) ||
-         scenario_bad(scenario, pattern->column, "'%s' matches %u %s: expected 1 to %d",
-                      pattern->text, (unsigned)matches,
-                      kind == OBJECT_VM ? "virtual machines" : "objects", WATCHED_GUESTS_MAX);
+  return matches > 0 || scenario_bad(scenario, pattern->column, "'%s' matches no %s", pattern->text,
+                                     kind == OBJECT_VM ? "virtual machine" : "object");
 }
 
 /* With a pattern, one of its objects shows whether the property exists. */
@@ -71,19 +69,24 @@ bool check_parse_reading(struct scenario *scenario, const struct words *words,
   return ok;
 }
 
-bool check_found_value(struct property_reading *reading, bool negated,
-                       const struct cluster *present) {
+bool check_parse_reading_before(struct scenario *scenario, const struct words *words, size_t end,
+                                struct property_reading *reading) {
+  struct words plain = {.count = 5};
+  memcpy(&plain.word[0], &words->word[end - plain.count], plain.count * sizeof plain.word[0]);
+  return check_parse_reading(scenario, &plain, reading);
+}
+
+bool check_finds_value(struct property_reading *reading, bool negated) {
   const struct world *world = reading->scenario->world;
   if (world == NULL)
     return negated ? property_reading_differs(reading, fits_pattern) : check_has_value(reading);
   const struct cluster *cluster = world_view(world, 0);
-  if (!name_pattern_is(reading->name) || cluster_find(present != NULL ? present : cluster,
-                                                      reading->kind, reading->name) != CLUSTER_NONE)
+  if (!name_pattern_is(reading->name) ||
+      cluster_find(cluster, reading->kind, reading->name) != CLUSTER_NONE)
     return reading->index != CLUSTER_NONE && check_has_value(reading) != negated;
   bool found = false;
   for (uint32_t i = 0; i < cluster->count[reading->kind]; i++) {
-    if (cluster_is_deleted(cluster, reading->kind, i) ||
-        !past_names_match(present, cluster, reading->kind, i, reading->name))
+    if (!check_selects(cluster, reading->kind, i, reading->name))
       continue;
     reading->index = i;
     found = check_has_value(reading) != negated;
@@ -95,18 +98,18 @@ bool check_found_value(struct property_reading *reading, bool negated,
   return found;
 }
 
-bool check_finds_value(struct property_reading *reading, bool negated) {
-  return check_found_value(reading, negated, NULL);
-}
-
 /* Follows a renamed object, which could otherwise do unseen what the check forbids. */
 uint32_t check_follow_name(struct followed_name *named, const struct cluster *cluster,
                            enum object_kind kind, const char *name) {
+  if (named->has_name_now && check_object_exists(cluster, kind, named->index, named->uses))
+    return named->index;
   uint32_t index = past_names_find(named->present, cluster, kind, name);
   if (index != CLUSTER_NONE) {
     named->found = true;
     named->index = index;
     named->uses = cluster_uses(cluster, kind, index);
+    named->has_name_now =
+        named->present != NULL && check_object_exists(named->present, kind, index, named->uses);
     return index;
   }
   return named->found && check_object_exists(cluster, kind, named->index, named->uses)

@@ -10,153 +10,36 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* --- a property takes a value --- */
-
-/* Parses the four words before `end` as those of a plain check. */
-static bool parse_reading(struct scenario *scenario, const struct words *words, size_t end,
-                          struct property_reading *reading) {
-  struct words plain = {.count = 5};
-  memcpy(&plain.word[0], &words->word[end - plain.count], plain.count * sizeof plain.word[0]);
-  return check_parse_reading(scenario, &plain, reading);
-}
-
-static bool begin_value(struct scenario *scenario, const struct words *words,
-                        struct value_sight *value) {
-  size_t end = check_claim_count(words);
-  enum object_kind kind = property_reading_kind(words->word[end - 4].text);
-  const struct word *name = &words->word[end - 3];
-  value->is_pattern = check_is_pattern(scenario, kind, name);
-  value->count = value->is_pattern ? 0 : 1;
-  return (!value->is_pattern ||
-          check_pattern_matches(scenario, kind, name, true, &(uint32_t){0})) &&
-         parse_reading(scenario, words, end, &value->reading);
-}
-
-static void select_objects(struct value_sight *value, const struct cluster *cluster) {
-  enum object_kind kind = value->reading.kind;
-  for (uint32_t i = 0; i < cluster->count[kind] && value->count < WATCHED_GUESTS_MAX; i++)
-    if (check_selects(cluster, kind, i, value->reading.name))
-      value->object[value->count++] =
-          (struct watched_value){.index = i, .uses = cluster_uses(cluster, kind, i)};
-}
-
-static void count_value(struct value_sight *value, struct watched_value *object, const char *name) {
-  if (object->took)
-    return;
-  object->took = true;
-  if (value->taken++ > 0)
-    return;
-  value->at = object->since;
-  snprintf(value->shown, sizeof value->shown, "%s", name);
-}
-
-/* Without a task, `never` also counts the value that an object appeared with.  It must have lasted:
- * a new role is Offline for no time before it starts. */
-static void count_first_values(struct value_sight *value, const struct world *world, bool is_end) {
-  const struct cluster *cluster = world_view(world, 0);
-  for (size_t i = 0; i < value->count; i++) {
-    struct watched_value *object = &value->object[i];
-    bool has_lasted = object->began_so && (is_end || world_now(world) > object->since);
-    value->had_at_first = value->had_at_first || has_lasted;
-    if (has_lasted && value->is_forbidden)
-      count_value(value, object,
-                  value->is_pattern ? cluster_name(cluster, value->reading.kind, object->index)
-                                    : "");
-  }
-}
-
-/* Only a change to the value counts, not the value at the time of the task. */
-static void look_for_value(struct value_sight *value, struct scenario *past, bool counts) {
-  const struct cluster *cluster = world_view(past->world, 0);
-  struct property_reading now = value->reading;
-  now.scenario = past;
-  if (value->is_pattern && !value->begun && !value->from_start)
-    select_objects(value, cluster);
-  count_first_values(value, past->world, false);
-  for (struct watched_value *object = value->object; object < value->object + value->count;
-       object++) {
-    now.index = !value->is_pattern ? check_follow_name(&value->named, cluster, now.kind, now.name)
-                : check_object_exists(cluster, now.kind, object->index, object->uses)
-                    ? object->index
-                    : CLUSTER_NONE;
-    bool had = object->has;
-    object->has = now.index != CLUSTER_NONE && check_has_value(&now);
-    bool is_first = value->from_start ? !object->existed : !value->begun;
-    object->existed = object->existed || now.index != CLUSTER_NONE;
-    object->began_so = object->has && (is_first || object->began_so) && counts;
-    if (had || !object->has)
-      continue;
-    object->since = world_now(past->world);
-    if (is_first || !counts || object->took)
-      continue;
-    bool is_new = new_objects_have(value->created, now.kind, now.index);
-    value->took_when_new = value->took_when_new || is_new;
-    if (!is_new || !value->skips_creation)
-      count_value(value, object, cluster_name(cluster, now.kind, now.index));
-  }
-  value->begun = true;
-}
-
-/* The object that is furthest from having the value for a long time. */
-static const struct watched_value *last_to_have(const struct value_sight *value) {
-  const struct watched_value *last = value->object;
-  for (size_t i = 1; last->has && i < value->count; i++)
-    if (!value->object[i].has || value->object[i].since > last->since)
-      last = &value->object[i];
-  return last;
-}
-
-/* The first object that has not changed to the value, or else the last one. */
-static const struct watched_value *first_not_to_take(const struct value_sight *value) {
-  size_t i = 0;
-  while (i + 1 < value->count && value->object[i].took)
-    i++;
-  return &value->object[i];
-}
-
-static void show_object(struct value_sight *value, const struct watched_value *object,
-                        const struct world *world) {
-  const struct cluster *cluster = world_view(world, 0);
-  enum object_kind kind = value->reading.kind;
-  bool exists = value->count > 0 && check_object_exists(cluster, kind, object->index, object->uses);
-  snprintf(value->shown, sizeof value->shown, "%s",
-           exists ? cluster_name(cluster, kind, object->index) : value->reading.name);
-}
-
-static const char *shown_name(const struct value_sight *value) {
-  return value->is_pattern ? value->shown : value->reading.name;
-}
-
 /* --- check for DURATION KIND NAME PROPERTY VALUE --- */
 
 static bool begin_for(struct scenario *scenario, const struct words *words,
                       struct course_sight *sight) {
   return check_read_duration(scenario, &words->word[2], &sight->limit) &&
-         begin_value(scenario, words, &sight->event.value);
+         value_sight_begin(scenario, words, &sight->event.value);
 }
 
 static void look_for_duration(void *context, struct scenario *past) {
   struct course_sight *sight = context;
-  look_for_value(&sight->event.value, past, true);
+  value_sight_step(&sight->event.value, past, true);
 }
 
 static void catch_up_with_duration(void *context, struct scenario *past) {
   struct course_sight *sight = context;
-  show_object(&sight->event.value, last_to_have(&sight->event.value), past->world);
+  value_sight_show(&sight->event.value, value_sight_last_to_have(&sight->event.value), past->world);
 }
 
 static void end_for(const struct course_sight *sight, const struct world *world, uint64_t lasted,
                     struct text *output) {
   const struct value_sight *value = &sight->event.value;
-  const struct watched_value *last = last_to_have(value);
+  const struct watched_value *last = value_sight_last_to_have(value);
   uint64_t now = world_now(world);
   (void)lasted;
   if (!last->has) {
     text_format(output, "check failed: %s of %s is not %s\n", value->reading.property,
-                shown_name(value), value->reading.value);
+                value_sight_name(value), value->reading.value);
   } else if (now - last->since < sight->limit) {
     text_format(output, "check failed: %s of %s has been %s for ", value->reading.property,
-                shown_name(value), value->reading.value);
+                value_sight_name(value), value->reading.value);
     check_print_time(output, now - last->since, sight->rounds_times);
     text_add(output, "\n");
   }
@@ -176,7 +59,7 @@ static bool begin_event(struct scenario *scenario, const struct words *words,
   if (words->count > 2 && property_reading_kind(words->word[2].text) == OBJECT_KIND_COUNT)
     return deed_check_expected(scenario, words);
   return check_claim_count(words) == 6
-             ? begin_value(scenario, words, &event->value)
+             ? value_sight_begin(scenario, words, &event->value)
              : scenario_bad(scenario, words->word[words->count - 1].column,
                             "expected check %s KIND NAME PROPERTY VALUE%s", words->word[1].text,
                             check_claim_count(words) > 6
@@ -218,15 +101,12 @@ static bool is_in_order(const struct course_sight *sight) {
          has_happened(&sight->other) == (sight->order == ONLY_AFTER);
 }
 
-static bool meets_conditions(const struct course_sight *sight, struct scenario *past) {
-  for (size_t i = 0; i < sight->condition_count; i++) {
-    struct property_reading now = sight->conditions[i].reading;
-    now.scenario = past;
-    now.index = past_names_find(sight->present, world_view(past->world, 0), now.kind, now.name);
-    if (check_found_value(&now, false, sight->present) == sight->conditions[i].is_unless)
-      return false;
-  }
-  return true;
+/* Each condition hears of every step, also after another one has failed. */
+static bool meets_conditions(struct course_sight *sight, struct scenario *past) {
+  bool meets_all = true;
+  for (size_t i = 0; i < sight->condition_count; i++)
+    meets_all = check_condition_step(&sight->conditions[i], past, sight->present) && meets_all;
+  return meets_all;
 }
 
 static void look_for_validations(struct course_sight *sight, const struct world *world) {
@@ -240,7 +120,7 @@ static void look_for_event(struct event_sight *event, struct scenario *past, boo
   if (event->is_deed)
     deed_check_step(&event->deed, past->world, counts);
   else
-    look_for_value(&event->value, past, counts);
+    value_sight_step(&event->value, past, counts);
 }
 
 /* Whether this step and the last one belong to one line, and to the same one of its objects.  Lines
@@ -290,7 +170,7 @@ static void look_for_events(void *context, struct scenario *past) {
 static void catch_up_with_events(void *context, struct scenario *past) {
   struct course_sight *sight = context;
   look_for_validations(sight, past->world);
-  count_first_values(&sight->event.value, past->world, true);
+  value_sight_catch_up(&sight->event.value, past->world);
   if (sight->event.is_deed)
     deed_check_catch_up(&sight->event.deed, past->world);
   if (sight->other.is_deed)
@@ -301,7 +181,8 @@ static void catch_up_with_ever(void *context, struct scenario *past) {
   struct course_sight *sight = context;
   catch_up_with_events(sight, past);
   if (!sight->event.is_deed)
-    show_object(&sight->event.value, first_not_to_take(&sight->event.value), past->world);
+    value_sight_show(&sight->event.value, value_sight_first_not_to_take(&sight->event.value),
+                     past->world);
 }
 
 static void end_ever(const struct course_sight *sight, const struct world *world, uint64_t lasted,
@@ -312,7 +193,7 @@ static void end_ever(const struct course_sight *sight, const struct world *world
     deed_check_end(&sight->event.deed, world, output);
   else if (!has_happened(&sight->event))
     text_format(output, "check failed: %s of %s never became %s\n", value->reading.property,
-                shown_name(value), value->reading.value);
+                value_sight_name(value), value->reading.value);
 }
 
 static void end_never(const struct course_sight *sight, const struct world *world, uint64_t lasted,
@@ -323,7 +204,7 @@ static void end_never(const struct course_sight *sight, const struct world *worl
     deed_check_end(&sight->event.deed, world, output);
   } else if (value->taken > 0) {
     text_format(output, "check failed: %s of %s became %s at ", value->reading.property,
-                shown_name(value), value->reading.value);
+                value_sight_name(value), value->reading.value);
     check_print_time(output, value->at, sight->rounds_times);
     text_add(output, "\n");
   }
@@ -360,10 +241,7 @@ static bool has_held(const struct course_sight *sight, uint64_t now) {
 
 /* `held` needs every object to have the value, and `never` forbids it for each. */
 static bool has_value_now(const struct value_sight *value) {
-  for (size_t i = 0; value->is_forbidden && i < value->count; i++)
-    if (value->object[i].has)
-      return true;
-  return last_to_have(value)->has;
+  return value->having > 0 && (value->is_forbidden || value->having == value->count);
 }
 
 /* The time may have run out between the last step and this one, which may end the test. */
@@ -432,7 +310,7 @@ static const struct {
     {"held", 7, 0, "", "check held DURATION KIND NAME PROPERTY VALUE", begin_held, look_at_test,
      NULL, catch_up_with_events, end_held},
     {"downtime", 5, 3, "below", "check downtime VM below DURATION", downtime_check_begin,
-     downtime_check_step, NULL, NULL, downtime_check_end},
+     downtime_check_step, NULL, downtime_check_catch_up, downtime_check_end},
     {"commands", 4, 2, "without", "check commands without \"TEXT\"", typed_check_begin, NULL,
      typed_check_command, NULL, typed_check_end},
     {"within", 3, 0, "", "check within DURATION", begin_within, NULL, NULL, NULL, end_within},
@@ -467,11 +345,21 @@ bool course_check_begin(struct scenario *scenario, const struct words *words,
   *sight = (struct course_sight){
       .kind = i, .sentence = check_own_sentence(words), .condition_count = count};
   bool ok = checks[i].begin(scenario, words, sight);
-  for (size_t k = 0; ok && k < count; k++, at += CHECK_CONDITION_WORDS) {
-    sight->conditions[k].is_unless = words_is(words, at, "unless");
-    ok = parse_reading(scenario, words, at + CHECK_CONDITION_WORDS, &sight->conditions[k].reading);
-  }
+  for (size_t k = 0; ok && k < count; k++, at += CHECK_CONDITION_WORDS)
+    ok = check_condition_begin(scenario, words, at, &sight->conditions[k]);
   return ok;
+}
+
+void course_check_lay_out(struct course_sight *sight, struct sight_memory *memory) {
+  struct event_sight *events[] = {&sight->event, &sight->other};
+  for (size_t i = 0; i < sizeof events / sizeof events[0]; i++)
+    if (events[i]->is_deed)
+      deed_check_lay_out(&events[i]->deed, memory);
+    else
+      value_sight_lay_out(&events[i]->value, memory);
+  for (size_t i = 0; i < sight->condition_count; i++)
+    check_condition_lay_out(&sight->conditions[i], memory);
+  downtime_check_lay_out(sight, memory);
 }
 
 struct course_watch course_check_watch(struct course_sight *sight) {
@@ -484,7 +372,7 @@ uint64_t course_check_due(const struct course_sight *sight) {
     return sight->test.since + sight->limit;
   if (checks[sight->kind].begin != begin_for)
     return UINT64_MAX;
-  const struct watched_value *last = last_to_have(&sight->event.value);
+  const struct watched_value *last = value_sight_last_to_have(&sight->event.value);
   return last->has && sight->limit < UINT64_MAX - last->since ? last->since + sight->limit
                                                               : UINT64_MAX;
 }
@@ -551,7 +439,7 @@ static void watch_from_start(struct course_sight *sight, const struct world *wor
     values[i]->from_start = true;
     values[i]->created = &sight->created;
     if (values[i]->is_pattern)
-      select_objects(values[i], world_view(world, 0));
+      value_sight_select(values[i], world_view(world, 0));
   }
   sight->event.value.is_forbidden = checks[sight->kind].end == end_never;
   if (sight->event.value.is_forbidden && !sight->event.is_deed &&
@@ -567,9 +455,30 @@ static void watch_from_start(struct course_sight *sight, const struct world *wor
   sight->other.value.named.present = sight->other.deed.present = sight->present;
 }
 
+static bool watch_and_report(struct scenario *scenario, const struct words *words,
+                             struct course_sight *sight) {
+  uint64_t lasted = 0;
+  if (!course_has_task(scenario))
+    watch_from_start(sight, scenario->world);
+  struct course_watch watch = course_check_watch(sight);
+  if (!course_watch(scenario, &watch, &lasted))
+    return false;
+  if (sight->created.failed)
+    return scenario_bad(scenario, 0, "out of memory");
+  if (!outage_forecast(scenario, sight))
+    return false;
+  if (sight->event.value.is_forbidden && sight->test.is_counting)
+    sight->test.is_passed = true;
+  scenario->failed = !course_check_end(sight, scenario->world, lasted, &scenario->output);
+  history_note(scenario, words, sight);
+  if (!scenario->failed)
+    outage_forecast_note_absence(scenario, sight);
+  return true;
+}
+
 bool course_check(struct scenario *scenario, const struct words *words) {
   struct course_sight sight = {.kind = 0};
-  uint64_t lasted = 0;
+  struct sight_memory memory = {.at_task = NULL};
   bool is_removed = names_removed_object(scenario, words);
   scenario->error[0] = '\0';
   /* As with a current value, a sentence says that the trainee may have to create the object. */
@@ -582,19 +491,13 @@ bool course_check(struct scenario *scenario, const struct words *words) {
   scenario->reads_ahead = false;
   if (!ok || !scenario_need_world(scenario))
     return false;
-  if (!course_has_task(scenario))
-    watch_from_start(&sight, scenario->world);
-  struct course_watch watch = course_check_watch(&sight);
-  ok = course_watch(scenario, &watch, &lasted) &&
-       (!sight.created.failed || scenario_bad(scenario, 0, "out of memory"));
+  course_check_lay_out(&sight, &memory);
+  memory = (struct sight_memory){.bytes = calloc(1, memory.size + 1)};
+  if (memory.bytes == NULL)
+    return scenario_bad(scenario, 0, "out of memory");
+  course_check_lay_out(&sight, &memory);
+  ok = watch_and_report(scenario, words, &sight);
   free(sight.created.items);
-  if (!ok || !outage_forecast(scenario, &sight))
-    return false;
-  if (sight.event.value.is_forbidden && sight.test.is_counting)
-    sight.test.is_passed = true;
-  scenario->failed = !course_check_end(&sight, scenario->world, lasted, &scenario->output);
-  history_note(scenario, words, &sight);
-  if (!scenario->failed)
-    outage_forecast_note_absence(scenario, &sight);
-  return true;
+  free(memory.bytes);
+  return ok;
 }

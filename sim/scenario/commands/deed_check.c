@@ -33,10 +33,9 @@ static uint32_t names_of(const struct deed_sight *sight, const struct cluster *c
   for (size_t i = 0; name_at(&sight->names, i, name); i++)
     if (past_names_match(sight->present, cluster, sight->kind, index, name))
       names |= UINT32_C(1) << i;
-  for (size_t i = 0; i < sight->followed_count; i++)
-    if (sight->followed[i].index == index &&
-        sight->followed[i].uses == cluster_uses(cluster, sight->kind, index))
-      names |= sight->followed[i].names;
+  if (index < sight->room &&
+      sight->objects[index].uses == cluster_uses(cluster, sight->kind, index))
+    names |= sight->objects[index].names;
   return names;
 }
 
@@ -106,11 +105,9 @@ bool deed_check_begin(struct scenario *scenario, const struct words *check,
 
 /* --- watching --- */
 
-static bool is_target(const struct deed_sight *sight, uint32_t index) {
-  for (size_t i = 0; i < sight->target_count; i++)
-    if (sight->targets[i] == index)
-      return true;
-  return false;
+void deed_check_lay_out(struct deed_sight *sight, struct sight_memory *memory) {
+  sight->room = sight_memory_room(memory, sight->kind);
+  sight->objects = sight_memory_take(memory, sight->room, sizeof *sight->objects);
 }
 
 /* A VM shares the deeds of its role, which may be newer. */
@@ -131,28 +128,18 @@ static void note_deed(void *context, const struct cluster *cluster, uint32_t ind
   sight->was_excused = sight->was_excused || !sight->counts;
   if (!sight->counts)
     return;
-  if (sight->target_count < DEED_FOLLOWED_MAX && !is_target(sight, index))
-    sight->targets[sight->target_count++] = index;
+  if (index < sight->room)
+    sight->objects[index].is_target = true;
   if (sight->done == 0)
     snprintf(sight->first, sizeof sight->first, "%s", cluster_name(cluster, sight->kind, index));
   sight->done |= names;
 }
 
-/* Returns false if there is no space to follow a further object. */
-static bool follow_object(struct deed_sight *sight, const struct cluster *cluster, uint32_t index,
+static void follow_object(struct deed_sight *sight, const struct cluster *cluster, uint32_t index,
                           uint32_t names) {
-  size_t i = 0;
-  while (i < sight->followed_count &&
-         (sight->followed[i].index != index ||
-          sight->followed[i].uses != cluster_uses(cluster, sight->kind, index)))
-    i++;
-  if (i == DEED_FOLLOWED_MAX)
-    return false;
-  sight->followed_count += i == sight->followed_count;
-  sight->followed[i].index = index;
-  sight->followed[i].uses = cluster_uses(cluster, sight->kind, index);
-  sight->followed[i].names = names;
-  return true;
+  assert(index < sight->room);
+  sight->objects[index].uses = cluster_uses(cluster, sight->kind, index);
+  sight->objects[index].names = names;
 }
 
 static void look_at_deed_objects(struct deed_sight *sight, const struct cluster *cluster) {
@@ -160,7 +147,7 @@ static void look_at_deed_objects(struct deed_sight *sight, const struct cluster 
     uint32_t names = cluster_is_deleted(cluster, sight->kind, i) ? 0 : names_of(sight, cluster, i);
     sight->known |= names;
     if (names != 0 && !sight->begun)
-      (void)follow_object(sight, cluster, i, names);
+      follow_object(sight, cluster, i, names);
   }
 }
 
@@ -198,8 +185,9 @@ static void learn_name(struct deed_sight *sight, const struct heard_step *step) 
       cluster_is_deleted(step->cluster, sight->kind, index))
     return;
   uint32_t names = names_of(sight, step->cluster, index);
-  if (names != 0 && follow_object(sight, step->cluster, index, names))
-    sight->known |= names;
+  if (names != 0)
+    follow_object(sight, step->cluster, index, names);
+  sight->known |= names;
 }
 
 void deed_check_step(struct deed_sight *sight, const struct world *world, bool counts) {
@@ -281,11 +269,11 @@ bool deed_check_idle_pattern(const struct deed_sight *sight, char pattern[NAME_B
 
 const char *deed_check_spared_object(const struct deed_sight *sight,
                                      const struct cluster *cluster) {
-  if (sight->target_count == DEED_FOLLOWED_MAX || !name_pattern_is(sight->names.text))
+  if (!name_pattern_is(sight->names.text))
     return NULL;
   for (uint32_t i = 0; i < cluster->count[sight->kind]; i++)
     if (!cluster_is_deleted(cluster, sight->kind, i) && names_of(sight, cluster, i) != 0 &&
-        !is_target(sight, i))
+        !sight->objects[i].is_target)
       return cluster_name(cluster, sight->kind, i);
   return NULL;
 }

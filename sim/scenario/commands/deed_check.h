@@ -3,12 +3,12 @@
 /* check ever|never DEED KIND NAMES [PROPERTY] */
 #include "sim/scenario/commands/deed.h"
 #include "sim/scenario/commands/new_objects.h"
+#include "sim/scenario/commands/sight_memory.h"
 #include "sim/scenario/language/scenario_state.h"
 
-enum { DEED_NAMES_MAX = 32, DEED_FOLLOWED_MAX = 64 };
+enum { DEED_NAMES_MAX = 32 };
 
-/* What the check looks for, and what it has seen.  It has a fixed size, so that undo can copy it.
- */
+/* What the check looks for, and what it has seen. */
 struct deed_sight {
   enum deed deed;
   enum object_kind kind;
@@ -25,12 +25,11 @@ struct deed_sight {
   char first[NAME_BYTES_MAX]; /* the first object that the deed was done to */
   struct change effect;     /* the first change that the deed would have made, whatever caused it */
   const char *effect_words; /* its property and value; NULL if there was no such change */
-  size_t target_count;
-  uint32_t targets[DEED_FOLLOWED_MAX]; /* the first objects that the deed was done to */
-  size_t followed_count;
-  struct {
-    uint32_t index, uses, names;
-  } followed[DEED_FOLLOWED_MAX]; /* objects that matched at the task, and may be renamed */
+  uint32_t room;            /* of `objects`, where an object's index is its place */
+  struct deed_object {
+    uint32_t uses, names; /* those that it has matched; it may be renamed */
+    bool is_target;       /* the deed was done to it */
+  } * objects;
 };
 
 /* Whether a check is about a deed. */
@@ -42,6 +41,8 @@ bool deed_check_expected(struct scenario *scenario, const struct words *check);
 /* Reports an error and returns false if the check is invalid.  Its texts must outlive `sight`. */
 bool deed_check_begin(struct scenario *scenario, const struct words *check,
                       struct deed_sight *sight);
+
+void deed_check_lay_out(struct deed_sight *sight, struct sight_memory *memory);
 
 /* Call this at the task and after every step.  Unless `counts`, the step's deeds are ignored. */
 void deed_check_step(struct deed_sight *sight, const struct world *world, bool counts);

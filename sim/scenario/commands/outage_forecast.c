@@ -35,7 +35,7 @@ void outage_forecast_follow(const struct course_sight *sight, struct watched_gue
 /* The guest that will reach the limit first, or NULL. */
 static struct watched_guest *most_urgent_guest(struct course_sight *sight) {
   struct watched_guest *found = NULL;
-  for (size_t i = 0; i < sight->guests.count; i++) {
+  for (size_t i = 0; i < sight->guests.end; i++) {
     struct watched_guest *guest = &sight->guests.guest[i];
     if (guest->is_awaited && (found == NULL || guest->total > found->total))
       found = guest;
@@ -43,10 +43,32 @@ static struct watched_guest *most_urgent_guest(struct course_sight *sight) {
   return found;
 }
 
+void outage_forecast_add_touched(struct course_sight *sight, const struct world *world,
+                                 struct touched_objects *touched) {
+  if (sight->guests.is_pattern)
+    touched_objects_add(touched, world, &sight->guests.watch);
+  else
+    touched->is_all = true;
+}
+
+struct forecast {
+  struct course_sight *sight;
+  struct world *future;
+  struct touched_objects touched; /* since the end of the last instant */
+};
+
+static void hear_future_step(void *context, const struct record *record) {
+  struct forecast *forecast = context;
+  (void)record;
+  outage_forecast_add_touched(forecast->sight, forecast->future, &forecast->touched);
+}
+
 static bool take_returned_guests(const struct world *future, void *context) {
-  struct course_sight *sight = context;
+  struct forecast *forecast = context;
+  struct course_sight *sight = forecast->sight;
   bool has_returned = false;
-  for (size_t i = 0; i < sight->guests.count; i++) {
+  for (uint32_t at = 0, i = 0;
+       touched_objects_next(&forecast->touched, sight->guests.end, &at, &i);) {
     struct watched_guest *guest = &sight->guests.guest[i];
     if (!guest->is_awaited || guest_has_outage(world_view_of_machine(future, guest->index),
                                                guest->index, &guest->standing))
@@ -55,17 +77,19 @@ static bool take_returned_guests(const struct world *future, void *context) {
     guest->rest = world_now(future) - sight->guests.since;
     has_returned = true;
   }
+  touched_objects_clear(&forecast->touched);
   return has_returned;
 }
 
 /* Returns false if no guest returns before `guest` has failed the check. */
-static bool await_a_return(struct world *future, uint64_t end, struct course_sight *sight,
-                           struct watched_guest *guest) {
+static bool await_a_return(struct forecast *forecast, uint64_t end, struct watched_guest *guest) {
+  const struct course_sight *sight = forecast->sight;
+  struct world *future = forecast->future;
   uint64_t since = sight->guests.since;
   uint64_t allowed = sight->limit > guest->total ? sight->limit - guest->total : 0;
   allowed = allowed < end - since ? allowed : end - since;
   if (since + allowed > world_now(future) &&
-      world_run(future, since + allowed, take_returned_guests, sight) == WORLD_MET)
+      world_run(future, since + allowed, take_returned_guests, forecast) == WORLD_MET)
     return true;
   guest->stays_down = true;
   guest->rest = allowed > guest->rest ? allowed : guest->rest;
@@ -86,7 +110,9 @@ bool outage_forecast(struct scenario *scenario, struct course_sight *sight) {
     world_simulate_pending_calls(future);
   uint64_t end = world_now(future) + LONGEST_FORECAST;
   end = end < WORLD_TIME_MAX ? end : WORLD_TIME_MAX;
-  while (guest != NULL && await_a_return(future, end, sight, guest))
+  struct forecast forecast = {.sight = sight, .future = future, .touched.is_all = true};
+  world_watch(future, &(struct world_watcher){.context = &forecast, .on_record = hear_future_step});
+  while (guest != NULL && await_a_return(&forecast, end, guest))
     guest = most_urgent_guest(sight);
   world_destroy(future);
   return true;
@@ -96,7 +122,7 @@ void outage_forecast_note_absence(struct scenario *scenario, const struct course
   const struct cluster *cluster = world_view(scenario->world, 0);
   if (!scenario->has_operator || course_is_of_lab(scenario))
     return;
-  for (size_t i = 0; i < sight->guests.count && scenario->note.used == 0; i++)
+  for (size_t i = 0; i < sight->guests.end && scenario->note.used == 0; i++)
     if (sight->guests.guest[i].is_awaited)
       text_format(&scenario->note,
                   "this holds, but %s is still down; with the line `operator`, the check does not "

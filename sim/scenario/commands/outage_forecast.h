@@ -11,6 +11,10 @@ uint64_t outage_forecast_least(const struct world *world, uint32_t index);
 void outage_forecast_follow(const struct course_sight *sight, struct watched_guest *guest,
                             const struct world *world, uint32_t index);
 
+/* Adds the places of the guests that the step can have changed. */
+void outage_forecast_add_touched(struct course_sight *sight, const struct world *world,
+                                 struct touched_objects *touched);
+
 /* Sets `rest` and `stays_down` of the guests with `is_awaited`.  Returns false, and sets the
  * scenario's error, if memory runs out. */
 bool outage_forecast(struct scenario *scenario, struct course_sight *sight);

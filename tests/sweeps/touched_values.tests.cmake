@@ -1,0 +1,6 @@
+add_executable(touched_values sweeps/touched_values.c)
+target_link_libraries(touched_values PRIVATE sweep_run)
+file(GLOB_RECURSE all_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*.scn)
+add_test(NAME touched_values COMMAND touched_values ${all_scenarios})
+set_tests_properties(touched_values PROPERTIES LABELS "optimised" TIMEOUT 900)
+only_for(program touched_values)
