@@ -35,7 +35,7 @@ enum {
   PROPERTIES_CONVERTED_MAX = 1 << 17, /* the same, with the defaults that a conversion stores */
   PROPERTY_VALUE_MAX = 1024,          /* ours: bytes of such a value */
   KEY_VALUES_MAX = 64,                /* ours: values of a registry key; a step deletes all */
-  FAULTS_MAX = 1024,                  /* ours: faults that are queued or come again */
+  FAULTS_BESIDE_VMS = 1024,           /* ours: see cluster_fault_limit() */
   GROUP_SETS_MAX = 64,                /* ours; a set's providers are a bit each */
   AFFINITY_RULES_MAX = 64,            /* ours; a group's rules are a bit each */
   HARDWARE_TEXT_SIZE = 1024,          /* ours: bytes of a path, a name or notes, with the NUL */
@@ -343,6 +343,11 @@ struct cluster_settings {
   enum functional_level level;
   uint64_t seed;
 };
+
+/* How many faults can be queued or come again.  Two lines with a wildcard for all VMs fit. */
+static inline uint32_t cluster_fault_limit(const struct cluster_limits *limits) {
+  return FAULTS_BESIDE_VMS + 2 * limits->vms;
+}
 
 /* Windows' own limits. */
 struct cluster_limits cluster_limits_windows(void);

@@ -132,7 +132,7 @@ struct engine {
   struct kept_cautions cautions;
   struct view views[VIEWS_MAX];
   struct unmet_faults unmet;
-  struct fault faults[FAULTS_MAX]; /* last: the columns of databases are near the beginning */
+  struct fault *faults; /* cluster_fault_limit() of them */
 };
 
 /* Everything the simulation needs, in one go; NULL when memory is short. */
@@ -188,7 +188,7 @@ uint64_t engine_fate(const struct engine *engine);
 /* How migrations send memory from now on, those under way too. */
 void engine_set_performance(struct engine *engine, enum world_performance performance);
 
-/* Queues an event for a time, or for when a machine enters a phase.  False when FAULTS_MAX are
+/* Queues an event for a time, or for when a machine enters a phase.  False when too many are
  * queued already. */
 bool engine_queue_fault_at(struct engine *engine, uint64_t at, const struct event *event);
 

@@ -35,7 +35,7 @@ uint64_t timing_default(enum timing timing) {
 }
 
 uint32_t engine_timer_count(const struct cluster_limits *limits) {
-  return 2 * limits->vms + 3 * limits->nodes + FAULTS_MAX + 2 * limits->resources +
+  return 2 * limits->vms + 3 * limits->nodes + cluster_fault_limit(limits) + 2 * limits->resources +
          4 * limits->groups + limits->group_sets +
          5; /* and of preferred nodes, the balancer, links, an updating run and the pool */
 }
@@ -61,6 +61,7 @@ static size_t flow_count(const struct cluster_limits *limits) {
   ARRAY(notices, ENGINE_NOTIFICATIONS_MAX, at_most(e->notified, ENGINE_NOTIFICATIONS_MAX))         \
   ARRAY(log, ENGINE_LOG_MAX, at_most(e->logged, ENGINE_LOG_MAX))                                   \
   ARRAY(providers, limits->resources, e->cluster->count[OBJECT_RESOURCE])                          \
+  ARRAY(faults, cluster_fault_limit(limits), e->fault_count)                                       \
   ARRAY(moved_at, limits->groups, e->cluster->count[OBJECT_GROUP])                                 \
   ARRAY(bandwidth, limits->networks, e->cluster->count[OBJECT_NETWORK])                            \
   ARRAY(booted_at, limits->nodes, e->cluster->count[OBJECT_NODE])                                  \
@@ -237,7 +238,6 @@ bool engine_copy(struct engine *to, const struct engine *from) {
   to->shut_down = from->shut_down;
   to->validations = from->validations;
   memcpy(to->validated_by, from->validated_by, sizeof to->validated_by);
-  copy_used(to->faults, to->fault_count, from->faults, from->fault_count, sizeof *to->faults);
   to->fault_count = from->fault_count;
   memcpy(&to->unmet, &from->unmet,
          offsetof(struct unmet_faults, listed) + from->unmet.count * sizeof *from->unmet.listed);

@@ -13,24 +13,35 @@ uint32_t engine_watch_timer(const struct engine *engine, uint32_t node) {
   return 2 * engine->cluster->limits.vms + node;
 }
 
-/* Databases know timers by their numbers: the faults that there were at first stand among the
- * others, those that came later behind all of them. */
+/* Databases know timers by their numbers, so the timers of faults lie in three ranges.  The first
+ * is among the others, the second before that of links, and the third at the very end. */
 enum { FIRST_FAULTS = 64 };
+
+static uint32_t second_range_of_faults(const struct engine *engine) {
+  return engine_shutdown_timer(engine, engine->cluster->limits.nodes);
+}
+
+static uint32_t third_range_of_faults(const struct engine *engine) {
+  return engine_volume_timer(engine, engine->cluster->limits.groups);
+}
 
 uint32_t engine_fault_timer(const struct engine *engine, uint32_t fault) {
   const struct cluster_limits *limits = &engine->cluster->limits;
-  assert(fault < FAULTS_MAX);
-  return fault < FIRST_FAULTS ? 2 * limits->vms + limits->nodes + fault
-                              : engine_shutdown_timer(engine, limits->nodes) + fault - FIRST_FAULTS;
+  if (fault < FIRST_FAULTS)
+    return 2 * limits->vms + limits->nodes + fault;
+  assert(fault < cluster_fault_limit(limits));
+  return fault < FAULTS_BESIDE_VMS ? second_range_of_faults(engine) + fault - FIRST_FAULTS
+                                   : third_range_of_faults(engine) + fault - FAULTS_BESIDE_VMS;
 }
 
 uint32_t engine_fault_of_timer(const struct engine *engine, uint32_t timer) {
-  uint32_t first = engine_fault_timer(engine, 0);
-  uint32_t later = engine_fault_timer(engine, FIRST_FAULTS);
-  return timer >= engine_links_timer(engine)              ? CLUSTER_NONE
-         : timer >= later                                 ? timer - later + FIRST_FAULTS
-         : timer >= first && timer < first + FIRST_FAULTS ? timer - first
-                                                          : CLUSTER_NONE;
+  uint32_t first = engine_fault_timer(engine, 0), second = second_range_of_faults(engine);
+  if (timer < second)
+    return timer >= first && timer < first + FIRST_FAULTS ? timer - first : CLUSTER_NONE;
+  if (timer < engine_links_timer(engine))
+    return timer - second + FIRST_FAULTS;
+  uint32_t third = third_range_of_faults(engine);
+  return timer >= third ? timer - third + FAULTS_BESIDE_VMS : CLUSTER_NONE;
 }
 
 uint32_t engine_resource_timer(const struct engine *engine, uint32_t resource) {
@@ -74,7 +85,7 @@ uint32_t engine_shutdown_timer(const struct engine *engine, uint32_t node) {
 }
 
 uint32_t engine_links_timer(const struct engine *engine) {
-  return engine_fault_timer(engine, FAULTS_MAX - 1) + 1;
+  return second_range_of_faults(engine) + FAULTS_BESIDE_VMS - FIRST_FAULTS;
 }
 
 uint32_t engine_updating_timer(const struct engine *engine) {
@@ -85,10 +96,8 @@ uint32_t engine_pool_timer(const struct engine *engine) {
   return engine_updating_timer(engine) + 1;
 }
 
-/* These come last, because databases know a timer by its number. */
 uint32_t engine_volume_timer(const struct engine *engine, uint32_t group) {
-  const struct cluster_limits *limits = &engine->cluster->limits;
-  return engine_timer_count(limits) - limits->groups + group;
+  return engine_pool_timer(engine) + 1 + group;
 }
 
 void engine_arm(struct engine *engine, uint32_t timer, uint64_t at, enum event_kind kind,

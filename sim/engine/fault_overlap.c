@@ -53,6 +53,8 @@ static bool shares_repair(const struct fault *other, const struct event *repair)
 static const struct timer *pending_end(const struct engine *engine, uint32_t index,
                                        const struct event *repair) {
   const struct fault *other = &engine->faults[index];
+  if (other->event.subject != repair->subject)
+    return NULL;
   const struct event_queue *queue = view_blocks_queue(engine, 0);
   uint32_t timer = engine_fault_timer(engine, index);
   if (!event_queue_armed(queue, timer) ||

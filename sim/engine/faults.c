@@ -19,21 +19,21 @@ static bool is_free(const struct engine *engine, uint32_t fault) {
 }
 
 static uint32_t free_fault(const struct engine *engine) {
-  for (uint32_t i = 0; i < FAULTS_MAX; i++)
-    if (is_free(engine, i))
-      return i;
-  return CLUSTER_NONE;
+  uint32_t i = 0;
+  while (i < engine->fault_count && !is_free(engine, i))
+    i++;
+  return i < cluster_fault_limit(&engine->cluster->limits) ? i : CLUSTER_NONE;
 }
 
 uint32_t engine_room_for_faults(const struct engine *engine) {
-  uint32_t room = 0;
-  for (uint32_t i = 0; i < FAULTS_MAX; i++)
-    room += is_free(engine, i);
+  uint32_t room = cluster_fault_limit(&engine->cluster->limits);
+  for (uint32_t i = 0; i < engine->fault_count; i++)
+    room -= !is_free(engine, i);
   return room;
 }
 
 static void take(struct engine *engine, uint32_t fault, struct fault queued) {
-  assert(fault < FAULTS_MAX && !engine->faults[fault].waiting);
+  assert(fault <= engine->fault_count && !engine->faults[fault].waiting);
   if (fault >= engine->fault_count)
     engine->fault_count = fault + 1;
   queued.number = ++engine->unmet.numbered;
@@ -173,7 +173,7 @@ void engine_fault_has_ended(struct engine *engine, uint32_t index, uint64_t at) 
 bool engine_fault_again(struct engine *engine, uint32_t index, const struct fault_onset *onset) {
   struct fault *fault = &engine->faults[index];
   struct event repair;
-  assert(index < FAULTS_MAX);
+  assert(index < engine->fault_count);
   if (!engine_is_same_fault(&onset->event, &fault->event)) {
     engine_fault_has_ended(engine, index, engine->now);
     return false;

@@ -16,6 +16,7 @@
 #include "sim/rehearsal/rehearsal_vms.h"
 #include "sim/requests/world_deeds.h"
 #include "sim/requests/world_history.h"
+#include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/fault_check.h"
 #include "sim/whatif/wording.h"
 #include <stdio.h>
@@ -335,7 +336,7 @@ bool rehearsal_judge_begin(struct rehearsal_judge *judge, struct world *world,
                                     .had_quorum = !cluster->quorum_lost,
                                     .witness_failed = cluster->witness != CLUSTER_NONE &&
                                                       !quorum_has_witness(cluster),
-                                    .has_late_fault = world_room_for_faults(world) < FAULTS_MAX,
+                                    .has_late_fault = world_has_queued_faults(world),
                                     .vm_count = count};
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
     enum node_state state = cluster_node(cluster, node)->state;

@@ -35,7 +35,7 @@ const char *rehearsal_examine(const struct world *world, struct text *warnings) 
                   cluster_name(cluster, OBJECT_NODE, node_set_first(left)));
   if (cluster->witness != CLUSTER_NONE && !quorum_has_witness(cluster))
     text_add(warnings, "warning: the witness is not online to begin with\n");
-  if (world_room_for_faults(world) < FAULTS_MAX)
+  if (world_has_queued_faults(world))
     text_add(warnings, "warning: a fault is still to come, and what it does will be blamed on the "
                        "command\n");
   return NULL;

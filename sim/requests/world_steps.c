@@ -93,6 +93,10 @@ uint64_t world_hurry(const struct world *world, bool command_waits) {
   return is_long && world_is_quiet(world, &busy) ? FACTOR : 1;
 }
 
+bool world_has_queued_faults(const struct world *world) {
+  return world_room_for_faults(world) < cluster_fault_limit(&world->engine->cluster->limits);
+}
+
 bool world_has_recurring_faults(const struct world *world) {
   for (uint32_t i = 0; i < world->engine->fault_count; i++) {
     const struct world_recurrence *again = &world->engine->faults[i].again;

@@ -33,6 +33,9 @@ uint64_t world_next_reaction(const struct world *world);
  * repair or of what a command waits for. */
 uint64_t world_hurry(const struct world *world, bool command_waits);
 
+/* Whether a fault waits for its time or its phase, or for its repair. */
+bool world_has_queued_faults(const struct world *world);
+
 /* Whether a fault was set to come again and again. */
 bool world_has_recurring_faults(const struct world *world);
 

@@ -335,7 +335,8 @@ static bool engine_is_sound(const struct engine *engine) {
       return false;
   return engine->now < AMOUNT_MAX && engine->round_cap <= TRANSFER_ROUNDS_MAX &&
          engine->cluster->preferred_wait <= PREFERRED_WAIT_OVER &&
-         engine->sender_limit < AMOUNT_MAX && engine->fault_count <= FAULTS_MAX;
+         engine->sender_limit < AMOUNT_MAX &&
+         engine->fault_count <= cluster_fault_limit(&engine->cluster->limits);
 }
 
 /* What was deleted may have the name of another object. */

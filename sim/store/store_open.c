@@ -313,7 +313,7 @@ static bool load_content(struct loader *loader) {
       return false;
   if (!load_points_and_rounds(loader) || !load_values(loader) || !load_settings(loader))
     return false;
-  if (loader->engine->fault_count > FAULTS_MAX)
+  if (loader->engine->fault_count > cluster_fault_limit(&loader->engine->cluster->limits))
     return wrong(loader, "there are too many faults");
   const char *problem = store_read_sides(loader->store);
   if (problem == NULL)

@@ -109,7 +109,7 @@ uint32_t store_row_limit(const struct engine *engine, enum store_table table) {
   case TABLE_timer:
     return engine->queue.capacity;
   case TABLE_fault:
-    return FAULTS_MAX;
+    return cluster_fault_limit(&engine->cluster->limits);
   case TABLE_log_line:
     return ENGINE_LOG_MAX;
   case TABLE_notice:

@@ -174,6 +174,9 @@ static bool timer_is_sound(const struct engine *engine, uint32_t id) {
   const struct cluster *c = engine->cluster;
   if (timer->at < engine->now || timer->at >= AMOUNT_MAX || timer->sequence >= engine->sequence)
     return false;
+  uint32_t fault = engine_fault_of_timer(engine, id);
+  if (fault != CLUSTER_NONE)
+    return fault_timer_is_sound(engine, fault, &timer->event);
   if (id >= engine_volume_timer(engine, 0))
     return timer->event.kind == EVENT_VOLUME_STALLED &&
            timer->event.subject < c->count[OBJECT_RESOURCE];
@@ -182,9 +185,6 @@ static bool timer_is_sound(const struct engine *engine, uint32_t id) {
   if (id < 2 * c->limits.vms)
     return id - c->limits.vms < c->count[OBJECT_VM] &&
            guest_timer_is_sound(engine, id - c->limits.vms, &timer->event);
-  uint32_t fault = engine_fault_of_timer(engine, id);
-  if (fault != CLUSTER_NONE)
-    return fault_timer_is_sound(engine, fault, &timer->event);
   if (id == engine_updating_timer(engine))
     return timer->event.kind == EVENT_ADVANCE_UPDATING_RUN && timer->event.value == timer->at;
   if (id == engine_pool_timer(engine))

@@ -140,8 +140,7 @@ static bool is_settled(const struct watched *watched) {
   json_decref(now);
   json_decref(later);
   return same && world_view_count(world) == 1 &&
-         world_room_for_faults(watched->scenario->world) == FAULTS_MAX &&
-         nodes_taking_part(before) != 0;
+         !world_has_queued_faults(watched->scenario->world) && nodes_taking_part(before) != 0;
 }
 
 /* The cluster cannot know that its witness will fail on the next node. */

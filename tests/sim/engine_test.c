@@ -250,7 +250,7 @@ Test(engine, faults_wait_for_a_phase_or_a_time) {
   cr_assert(cluster_vm(e->cluster, 0)->migration.progress > 40, "half of it had been sent");
   run_until(e, 10 * SECOND);
   cr_assert(cluster_network(e->cluster, 0)->up);
-  for (uint32_t i = 0; i < FAULTS_MAX; i++)
+  for (uint32_t i = 0; i < cluster_fault_limit(&e->cluster->limits); i++)
     cr_assert(engine_queue_fault_at(e, 20 * SECOND, &up));
   cr_assert(!engine_queue_fault_at(e, 20 * SECOND, &up), "there is a limit, and it says so");
   engine_destroy(e);
@@ -272,7 +272,7 @@ Test(engine, a_fault_comes_again) {
   cr_assert(!network->up);
   run_until(e, 400 * SECOND);
   cr_assert(network->up, "what was down is repaired");
-  for (uint32_t i = 0; i < FAULTS_MAX; i++)
+  for (uint32_t i = 0; i < cluster_fault_limit(&e->cluster->limits); i++)
     cr_assert(engine_queue_fault_again(e, &down, &again), "an ended one takes no place");
   cr_assert(engine_room_for_faults(e) == 0 && !engine_queue_fault_again(e, &down, &again));
   engine_destroy(e);

@@ -96,7 +96,7 @@ Test(store_check, what_cannot_be_is_refused) {
   REFUSED("out of range", e->bandwidth[0] = 0);
   REFUSED("out of range", c->preferred_wait = 3);
   REFUSED("out of range", e->timings[TIMING_BOOT] = UINT64_MAX);
-  REFUSED("out of range", e->fault_count = FAULTS_MAX + 1);
+  REFUSED("out of range", e->fault_count = cluster_fault_limit(&e->cluster->limits) + 1);
   REFUSED("a node", cluster_node(c, 0)->state = (enum node_state)7);
   REFUSED("a node", cluster_host(c, 0)->memory_taken = UINT64_C(9) << 30);
   REFUSED("a node", cluster_node(c, 0)->drain = (enum drain_status)9);

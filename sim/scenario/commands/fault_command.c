@@ -389,6 +389,15 @@ static enum object_kind kind_of_fault(const struct words *words) {
   return OBJECT_KIND_COUNT;
 }
 
+/* Whether the fault comes later, comes again or ends. */
+static bool is_queued(const struct words *words) {
+  for (size_t i = 3; i < words->count; i++)
+    if (words_is(words, i, "in") || words_is(words, i, "when") || is_word(words, i, "every=") ||
+        is_word(words, i, "mean=") || is_word(words, i, "for="))
+      return true;
+  return false;
+}
+
 /* A name with wildcards means every object that it fits.  Those that cannot have the fault now,
  * such as a host that has crashed before, are left out; it is an error where none is left. */
 static bool each_fault(struct scenario *scenario, const struct words *words,
@@ -399,7 +408,7 @@ static bool each_fault(struct scenario *scenario, const struct words *words,
   for (uint32_t i = 0; i < cluster->count[kind]; i++)
     found += !cluster_is_deleted(cluster, kind, i) &&
              name_pattern_matches(words->word[2].text, cluster_name(cluster, kind, i));
-  if (found > world_room_for_faults(scenario->world))
+  if (is_queued(words) && found > world_room_for_faults(scenario->world))
     return scenario_bad(scenario, words->word[2].column,
                         "'%s' matches %zu objects, but only %u more faults can be queued",
                         words->word[2].text, found, world_room_for_faults(scenario->world));
