@@ -3,9 +3,9 @@
 /* An estate: the hosts and VMs read from inventory files, and the scenario that builds them. */
 #include "model/state/cluster.h"
 #include "model/state/object_name.h"
-#include "sim/estate/name_index.h"
 #include "sim/estate/planner_file.h"
 #include "sim/estate/processor_model.h"
+#include "sim/scenario/language/name_index.h"
 #include "sim/text/string_list.h"
 
 enum machine_power { MACHINE_RUNNING, MACHINE_PAUSED, MACHINE_OFF };

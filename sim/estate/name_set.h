@@ -1,8 +1,8 @@
 #ifndef SIM_ESTATE_NAME_SET_H
 #define SIM_ESTATE_NAME_SET_H
 /* A set of names in any case, which is filled first and asked afterwards. */
-#include "sim/estate/name_index.h"
 #include "sim/estate/planner_file.h"
+#include "sim/scenario/language/name_index.h"
 
 struct name_set {
   struct string_list names;

@@ -1,5 +1,6 @@
 #include "model/quorum/quorum.h"
 #include "sim/backends/interruption.h"
+#include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/other_release.h"
@@ -285,6 +286,15 @@ static void note_other_release(const char *path, const struct scenario_file *fil
   text_free(&note);
 }
 
+/* A history reserves the memory of a second world. */
+static bool has_course_check(const struct scenario_file *file) {
+  struct words words;
+  for (size_t i = 0; !file->has_task && i < file->count; i++)
+    if (words_begin(file->commands[i].text, "check", &words) && is_course_check(&words))
+      return true;
+  return false;
+}
+
 static struct scenario_result run_file(const char *path, const struct scenario_file *file,
                                        struct real_run *real,
                                        const struct scenario_options *options) {
@@ -302,6 +312,7 @@ static struct scenario_result run_file(const char *path, const struct scenario_f
   }
   scenario->file = file;
   scenario->file_digest = file->digest;
+  scenario->history_checkpoints = has_course_check(file) ? 2 : 0;
   size_t i = 0;
   if (options->elsewhere == NULL)
     note_other_release(path, file, &result.notes);

@@ -216,6 +216,7 @@ static bool begin_observed_history(struct session *session) {
                                            .recall = recall_from_checkpoint,
                                            .on_note = tell_of_line};
   session->next_checkpoint = SESSION_START;
+  session->scenario->history_is_course = false;
   return world_history_begin(session->scenario->world, session->start, OBSERVED_CHECKPOINTS,
                              &observer);
 }
@@ -258,6 +259,7 @@ static const char *line_of_transcript(const void *from, size_t index) {
 static void follow(struct session *session, const struct transcript *transcript, size_t count) {
   session->scenario->course =
       (struct scenario_course){line_of_transcript, transcript, count, session->base};
+  session->scenario->history_checkpoints = session->start == 0 ? CHECKPOINTS : 0;
 }
 
 /* A line whose waiting begins now.  A comment is a line as well. */
@@ -354,7 +356,8 @@ static void mark(struct session *session, size_t count) {
   if (world_has_history(world))
     (void)world_history_mark(world, count);
   else if (session->start == 0)
-    (void)world_history_begin(world, count, CHECKPOINTS, NULL);
+    session->scenario->history_is_course =
+        world_history_begin(world, count, CHECKPOINTS, NULL) && count == 0;
 }
 
 static size_t common_lines(const struct transcript *a, const struct transcript *b) {

@@ -16,3 +16,7 @@ only_for(program library_history)
 add_test(NAME several_objects COMMAND sh ${PROJECT_SOURCE_DIR}/tests/serve/with_python.sh ${PROJECT_BINARY_DIR}/several_objects
   python3 ${CMAKE_CURRENT_LIST_DIR}/several_objects.py ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})
 set_tests_properties(several_objects PROPERTIES LABELS "program" TIMEOUT 1800 SKIP_RETURN_CODE 77)
+
+add_test(NAME many_objects
+  COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/many_objects.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/many_objects)
+set_tests_properties(many_objects PROPERTIES LABELS "optimised" TIMEOUT 600)

@@ -61,6 +61,8 @@ bool cmdlet_begin(struct cmdlet *cmdlet, struct scenario *scenario, const struct
 bool cmdlet_end(struct cmdlet *cmdlet) {
   free(cmdlet->long_lists);
   free(cmdlet->large_edit);
+  name_list_free(&cmdlet->objects.list);
+  free(cmdlet->objects.matched);
   if (cmdlet->cluster != NULL)
     (void)cmdlet->api->CloseCluster(cmdlet->cluster);
   return cmdlet->scenario->error[0] == '\0' && !cmdlet->scenario->stopped;
@@ -76,10 +78,7 @@ const char *cmdlet_full_path(const char *path, char *full, size_t size) {
 bool cmdlet_hand_on(struct scenario *scenario, enum control_object object, const char *name) {
   struct pipeline_objects *objects = scenario_handed_on(scenario);
   objects->object = object;
-  if (objects->count == PIPELINE_MAX)
-    return scenario_bad(scenario, 1, "a pipeline carries at most %d objects", PIPELINE_MAX);
-  memcpy(objects->names[objects->count++], name, strlen(name) + 1);
-  return true;
+  return name_list_add(&objects->list, name) || scenario_bad(scenario, 0, "out of memory");
 }
 
 /* -ErrorAction, by name or number (ActionPreference). */

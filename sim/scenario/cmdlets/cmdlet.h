@@ -5,7 +5,8 @@
  * and reports usage errors with scenario_bad(). */
 #include "sim/scenario/language/scenario_state.h"
 
-/* CMDLET_VALUES_MAX is for one parameter, and CMDLET_ALL_VALUES_MAX for all together. */
+/* CMDLET_VALUES_MAX is for one parameter, and CMDLET_ALL_VALUES_MAX for all together.  They do not
+ * count the values in struct cmdlet_objects. */
 enum { CMDLET_VALUES_MAX = 1024, CMDLET_ALL_VALUES_MAX = 2100, CMDLET_PARAMETERS_MAX = 24 };
 
 /* Where relative paths are, unless the cmdlet has a folder for them. */
@@ -13,13 +14,20 @@ enum { CMDLET_VALUES_MAX = 1024, CMDLET_ALL_VALUES_MAX = 2100, CMDLET_PARAMETERS
 
 enum { CMDLET_NOTES_MAX = 256 * 1024 }; /* bytes; 65,536 characters of any script fit */
 
+/* The values of the one parameter that a pipeline or a wildcard has filled with names. */
+struct cmdlet_objects {
+  struct name_list list;
+  bool *matched; /* in place of struct matched_values */
+};
+
 struct cmdlet_parameter {
   const char *name; /* as the catalogue writes it */
   size_t column;
   size_t value_count; /* 0 for a flag */
   const char **values;
-  bool *literal;   /* for each value, whether it is a name even if it has * or ? */
+  bool *literal;   /* for each value, whether it is a name even if it has * or ?; NULL: all are */
   uint64_t number; /* for a NUMBER */
+  const struct cmdlet_objects *objects; /* if all of them are its values */
 };
 
 struct catalog_cmdlet;
@@ -36,6 +44,7 @@ struct cmdlet {
   struct cmdlet_parameter *each;           /* the parameter that is iterated over, or NULL */
   const struct cmdlet_parameter *vm_hosts; /* on which the named VM must be, or NULL */
   size_t turn, turns;
+  struct cmdlet_objects objects;
   char text[WORDS_TEXT_MAX];  /* storage for the items of lists */
   char names[WORDS_TEXT_MAX]; /* of objects that were given by an address, an ID or the like */
   size_t names_used;

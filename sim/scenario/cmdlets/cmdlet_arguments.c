@@ -51,20 +51,32 @@ static bool make_literal(const struct cmdlet *cmdlet, const struct catalog_param
   return true;
 }
 
-/* Empties a parameter.  Values can be added to it until this is called for another one. */
-static void begin_values(struct cmdlet *cmdlet, struct cmdlet_parameter *parameter) {
-  parameter->value_count = 0;
-  parameter->values = &cmdlet->values[cmdlet->values_used];
-  parameter->literal = &cmdlet->literal[cmdlet->values_used];
-}
-
+/* Values can be added to it until this is called again. */
 static struct cmdlet_parameter *add_parameter(struct cmdlet *cmdlet, const char *name,
                                               size_t column) {
   assert(cmdlet->count < CMDLET_PARAMETERS_MAX);
   struct cmdlet_parameter *parameter = &cmdlet->parameters[cmdlet->count++];
-  *parameter = (struct cmdlet_parameter){.name = name, .column = column};
-  begin_values(cmdlet, parameter);
+  *parameter = (struct cmdlet_parameter){.name = name,
+                                         .column = column,
+                                         .values = &cmdlet->values[cmdlet->values_used],
+                                         .literal = &cmdlet->literal[cmdlet->values_used]};
   return parameter;
+}
+
+static bool add_object(struct cmdlet *cmdlet, const char *name) {
+  return name_list_add(&cmdlet->objects.list, name) ||
+         scenario_bad(cmdlet->scenario, 0, "out of memory");
+}
+
+/* Replaces the values of a parameter with the names that add_object() was given. */
+static bool use_objects(struct cmdlet *cmdlet, struct cmdlet_parameter *parameter) {
+  struct cmdlet_objects *objects = &cmdlet->objects;
+  objects->matched = calloc(objects->list.count + 1, sizeof *objects->matched);
+  parameter->objects = objects;
+  parameter->values = objects->list.names;
+  parameter->value_count = objects->list.count;
+  parameter->literal = NULL;
+  return objects->matched != NULL || scenario_bad(cmdlet->scenario, 0, "out of memory");
 }
 
 static bool exceed_limit(struct cmdlet *cmdlet, const struct cmdlet_parameter *parameter,
@@ -123,13 +135,17 @@ static bool add_long_list(struct cmdlet *cmdlet, const struct catalog_parameter 
   return ok;
 }
 
+static bool is_literal_value(const struct cmdlet_parameter *names, size_t value) {
+  return names->literal == NULL || names->literal[value];
+}
+
 bool cmdlet_is_pattern(const struct cmdlet_parameter *names, size_t value) {
-  return !names->literal[value] && name_pattern_is(names->values[value]);
+  return !is_literal_value(names, value) && name_pattern_is(names->values[value]);
 }
 
 static bool value_matches(const struct cmdlet_parameter *names, size_t value, const char *name) {
-  return names->literal[value] ? object_name_is(names->values[value], name)
-                               : name_pattern_matches(names->values[value], name);
+  return is_literal_value(names, value) ? object_name_is(names->values[value], name)
+                                        : name_pattern_matches(names->values[value], name);
 }
 
 static bool is_local_name(const char *name) {
@@ -295,11 +311,11 @@ find_positional(const struct cmdlet *cmdlet, const struct words *words, size_t *
 /* --- VMs by their ID --- */
 
 /* The name of the VM, or of its role or resource, as the parameter needs it.  If there is none it
- * is the ID, so that the cmdlet reports that, and does not find another object of the VM's name. */
+ * is the ID, so that the cmdlet reports that, and does not find another object of the VM's name.
+ * The caller copies the result, which may be `own_id`. */
 static const char *name_for_vm(struct cmdlet *cmdlet, const struct catalog_parameter *row,
-                               uint32_t vm, const char *id) {
+                               uint32_t vm, const char *id, char own_id[GUID_TEXT]) {
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
-  char own_id[GUID_TEXT];
   if (vm == CLUSTER_NONE || cluster_is_deleted(cluster, OBJECT_VM, vm))
     return id;
   enum object_kind kind = row->names;
@@ -307,9 +323,7 @@ static const char *name_for_vm(struct cmdlet *cmdlet, const struct catalog_param
                    : kind == OBJECT_GROUP ? cluster_vm(cluster, vm)->group
                                           : cluster_vm(cluster, vm)->resource;
   cluster_guid(cluster, OBJECT_VM, vm, own_id);
-  const char *name =
-      keep(cmdlet, index == CLUSTER_NONE ? own_id : cluster_name(cluster, kind, index));
-  return name != NULL ? name : "";
+  return index == CLUSTER_NONE ? own_id : cluster_name(cluster, kind, index);
 }
 
 static bool take_vm_id(struct cmdlet *cmdlet) {
@@ -328,7 +342,9 @@ static bool take_vm_id(struct cmdlet *cmdlet) {
       return scenario_bad(scenario, id->column, "-%s needs a simulated cluster; use -%s", id->name,
                           row->name);
     uint32_t vm = cluster_of_guid(world_cluster(scenario->world), OBJECT_VM, id->values[0]);
-    id->values[0] = name_for_vm(cmdlet, row, vm, id->values[0]);
+    char own_id[GUID_TEXT];
+    const char *name = keep(cmdlet, name_for_vm(cmdlet, row, vm, id->values[0], own_id));
+    id->values[0] = name != NULL ? name : "";
     id->name = row->name;
     id->literal[0] = true;
   }
@@ -358,6 +374,15 @@ bool cmdlet_takes_objects(const char *cmdlet, enum control_object object) {
          parameter_for_objects(cmdlet, object) != NULL;
 }
 
+/* Handlers have arrays for lists of hosts and the like, but none for the objects of roles. */
+static size_t most_piped_objects(const struct catalog_parameter *row, bool each) {
+  if (!each && row->kind != PARAMETER_LIST)
+    return 1;
+  return row->names == OBJECT_GROUP || row->names == OBJECT_RESOURCE || row->names == OBJECT_VM
+             ? SIZE_MAX
+             : CMDLET_VALUES_MAX;
+}
+
 static bool take_objects(struct cmdlet *cmdlet) {
   struct scenario *scenario = cmdlet->scenario;
   const struct pipeline_objects *given = scenario_given(scenario);
@@ -367,24 +392,25 @@ static bool take_objects(struct cmdlet *cmdlet) {
     return true;
   /* One that takes one name works on the objects of a pipeline one by one. */
   bool each = row->kind == PARAMETER_EACH || row->kind == PARAMETER_TEXT;
-  size_t most = each || row->kind == PARAMETER_LIST ? CMDLET_VALUES_MAX : 1;
-  if (given->count > most || cmdlet->count == CMDLET_PARAMETERS_MAX)
+  size_t count = given->list.count, most = most_piped_objects(row, each);
+  if (count > most || cmdlet->count == CMDLET_PARAMETERS_MAX)
     return scenario_bad(scenario, cmdlet->column,
                         "%s takes %zu object%s from a pipeline, and got %zu: use one line for each",
-                        cmdlet->name, most, most == 1 ? "" : "s", given->count);
+                        cmdlet->name, most, most == 1 ? "" : "s", count);
   struct cmdlet_parameter *parameter = add_parameter(cmdlet, row->name, cmdlet->column);
   bool of_roles = given->object == PIPELINE_MACHINES && row->names != OBJECT_VM;
-  for (size_t i = 0; i < given->count; i++) {
-    const char *name = given->names[i];
+  for (size_t i = 0; i < count; i++) {
+    const char *name = given->list.names[i];
+    char own_id[GUID_TEXT];
     if (of_roles)
       name = name_for_vm(cmdlet, row, cluster_find(world_cluster(scenario->world), OBJECT_VM, name),
-                         name);
-    if (!add_value(cmdlet, parameter, name, true))
+                         name, own_id);
+    if (!add_object(cmdlet, name))
       return false;
   }
   if (each)
     cmdlet->each = parameter;
-  return true;
+  return use_objects(cmdlet, parameter);
 }
 
 /* --- no name --- */
@@ -414,37 +440,39 @@ static bool expand_vm_names(struct cmdlet *cmdlet) {
       cmdlet->scenario->world == NULL)
     return true;
   const struct cluster *cluster = world_cluster(cmdlet->scenario->world);
-  const struct cmdlet_parameter typed = *each, *hosts = cmdlet_named_computers(cmdlet);
-  begin_values(cmdlet, each);
-  for (size_t i = 0; i < typed.value_count; i++) {
-    const char *pattern = typed.values[i];
+  const struct cmdlet_parameter *hosts = cmdlet_named_computers(cmdlet);
+  for (size_t i = 0; i < each->value_count; i++) {
+    const char *pattern = each->values[i];
     bool expands =
-        cmdlet_is_pattern(&typed, i) && cluster_find(cluster, OBJECT_VM, pattern) == CLUSTER_NONE;
-    size_t before = each->value_count;
+        cmdlet_is_pattern(each, i) && cluster_find(cluster, OBJECT_VM, pattern) == CLUSTER_NONE;
+    size_t before = cmdlet->objects.list.count;
     for (uint32_t vm = 0; expands && vm < cluster->count[OBJECT_VM]; vm++)
       if (!cluster_is_deleted(cluster, OBJECT_VM, vm) &&
           name_pattern_matches(pattern, cluster_name(cluster, OBJECT_VM, vm)) &&
           cmdlet_names(hosts, cluster_name(cluster, OBJECT_NODE, cluster_vm(cluster, vm)->host)) &&
-          !add_value(cmdlet, each, cluster_name(cluster, OBJECT_VM, vm), true))
+          !add_object(cmdlet, cluster_name(cluster, OBJECT_VM, vm)))
         return false;
-    if (each->value_count == before && !add_value(cmdlet, each, pattern, true))
+    if (cmdlet->objects.list.count == before && !add_object(cmdlet, pattern))
       return false;
   }
-  return true;
+  return use_objects(cmdlet, each);
 }
 
 static void take_turns(struct cmdlet *cmdlet) {
   cmdlet->turns = cmdlet->each == NULL ? 1 : cmdlet->each->value_count;
-  if (cmdlet->each != NULL)
-    cmdlet->each->value_count = 1;
+  if (cmdlet->each == NULL)
+    return;
+  cmdlet->each->value_count = 1;
+  cmdlet->each->objects = NULL;
 }
 
 bool cmdlet_next(struct cmdlet *cmdlet) {
   bool more = ++cmdlet->turn < cmdlet->turns && cmdlet->scenario->error[0] == '\0' &&
               !cmdlet->scenario->stopped;
   if (more) {
-    cmdlet->each->values[0] = cmdlet->each->values[cmdlet->turn];
-    cmdlet->each->literal[0] = cmdlet->each->literal[cmdlet->turn];
+    cmdlet->each->values++;
+    if (cmdlet->each->literal != NULL)
+      cmdlet->each->literal++;
     scenario_take_turn(cmdlet->scenario, cmdlet->turn);
   }
   return more;
@@ -526,6 +554,8 @@ const struct cmdlet_parameter *cmdlet_named_computers(const struct cmdlet *cmdle
 }
 
 bool cmdlet_names(const struct cmdlet_parameter *names, const char *name) {
+  if (names != NULL && names->objects != NULL)
+    return name_list_find(&names->objects->list, name) != NAME_INDEX_NONE;
   for (size_t i = 0; names != NULL && i < names->value_count; i++)
     if (value_matches(names, i, name))
       return true;
@@ -534,6 +564,12 @@ bool cmdlet_names(const struct cmdlet_parameter *names, const char *name) {
 
 bool cmdlet_match(const struct cmdlet_parameter *names, const char *name,
                   struct matched_values *matched) {
+  if (names != NULL && names->objects != NULL) {
+    size_t place = name_list_find(&names->objects->list, name);
+    if (place != NAME_INDEX_NONE)
+      names->objects->matched[place] = true;
+    return place != NAME_INDEX_NONE;
+  }
   bool found = names == NULL;
   for (size_t i = 0; names != NULL && i < names->value_count; i++)
     if (value_matches(names, i, name))
@@ -542,10 +578,15 @@ bool cmdlet_match(const struct cmdlet_parameter *names, const char *name,
 }
 
 const char *cmdlet_unmatched(const struct cmdlet_parameter *names, struct matched_values *matched) {
-  for (size_t i = 0; names != NULL && i < names->value_count; i++)
-    if (!matched->has[i] && !cmdlet_is_pattern(names, i)) {
-      matched->has[i] = true;
+  for (size_t i = 0; names != NULL && i < names->value_count; i++) {
+    const struct cmdlet_objects *objects = names->objects;
+    bool *has = objects != NULL
+                    ? &objects->matched[name_list_find(&objects->list, names->values[i])]
+                    : &matched->has[i];
+    if (!*has && !cmdlet_is_pattern(names, i)) {
+      *has = true;
       return names->values[i];
     }
+  }
   return NULL;
 }

@@ -139,6 +139,7 @@ static bool repeat_history(struct scenario *scenario, struct play *play, uint64_
   bool ok = world != NULL && play->past != NULL;
   if (ok) {
     play->past->world = world;
+    world_leave_unreported(world);
     *lasted = world_now(scenario->world) - world_now(world);
     on_world(play, world);
     look(play);
@@ -176,7 +177,10 @@ bool course_watch(struct scenario *scenario, const struct course_watch *watch, u
     return scenario_bad(scenario, 1,
                         "nothing has run since the database was opened, so this check has no "
                         "history; the views v_outage and v_change have the earlier one");
-  return scenario->course.line != NULL
+  /* The history knows neither the task nor the texts of the commands. */
+  bool history_suffices = scenario->history_is_course && play.begun && watch->on_command == NULL &&
+                          world_history_is_whole(scenario->world);
+  return scenario->course.line != NULL && !history_suffices
              ? repeat(scenario, &play, &alone, scenario->course.count, lasted)
              : repeat_history(scenario, &play, lasted);
 }

@@ -1,8 +1,8 @@
 #ifndef SIM_SCENARIO_COMMANDS_COURSE_H
 #define SIM_SCENARIO_COMMANDS_COURSE_H
-/* Observes what has happened since a lab's task, or else since the start.  The commands so far are
- * replayed in memory with callbacks.  For the cluster of a program or a server, which ClusAPI also
- * changes, the world's history is replayed instead. */
+/* Observes what has happened since a lab's task, or else since the start.  The world's history is
+ * replayed in memory with callbacks.  Where it does not tell enough, as in a lab, the commands so
+ * far run again instead. */
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/scenario_state.h"
 

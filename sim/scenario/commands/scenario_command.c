@@ -395,13 +395,13 @@ static bool run_commands(struct scenario *scenario, const struct words *words, s
     pipeline->collects = (is_filtered || keyed != NULL) && !filters;
     pipeline->fed = at > 0;
     pipeline->now = 1 - pipeline->now;
-    scenario_handed_on(scenario)->count = 0;
+    name_list_free(&scenario_handed_on(scenario)->list);
     if (is_filtered && !makes_objects(scenario, source, pipe))
       return false;
     if (pipe != NULL && !is_filtered && keyed == NULL &&
         (giver = giver_for(scenario, source, pipe)) == NULL)
       return false;
-    if (at > 0 && !filters && scenario_given(scenario)->count == 0)
+    if (at > 0 && !filters && scenario_given(scenario)->list.count == 0)
       return true; /* there is nothing to do it with */
     if (!(filters ? run_object_cmdlet(scenario, &part) : dispatch(scenario, &part)))
       return false;

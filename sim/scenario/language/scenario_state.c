@@ -3,6 +3,7 @@
 #include "sim/requests/resource_hint.h"
 #include "sim/requests/server_names.h"
 #include "sim/requests/world_cautions.h"
+#include "sim/requests/world_history.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -27,6 +28,8 @@ void scenario_release(struct scenario *scenario) {
   text_free(&scenario->unread);
   text_free(&scenario->note);
   string_list_free(&scenario->early_cautions);
+  name_list_free(&scenario_given(scenario)->list);
+  name_list_free(&scenario_handed_on(scenario)->list);
   gap_record_clear(&scenario->gaps);
 }
 
@@ -135,6 +138,13 @@ static struct world *new_world_with_cautions(const struct scenario *scenario) {
   return world;
 }
 
+/* No line may go back to the history's first mark, because there was no world before this line. */
+static void begin_history_of_course(struct scenario *scenario, struct world *world) {
+  scenario->history_is_course =
+      scenario->history_checkpoints > 0 &&
+      world_history_begin(world, WORLD_NO_POSITION - 1, scenario->history_checkpoints, NULL);
+}
+
 bool scenario_need_world(struct scenario *scenario) {
   const struct scenario_options *options = scenario->options;
   char error[400];
@@ -150,6 +160,7 @@ bool scenario_need_world(struct scenario *scenario) {
       return scenario_bad(scenario, 1, "out of memory");
     scenario->world = scenario->blank;
     scenario->blank = NULL;
+    begin_history_of_course(scenario, scenario->world);
     scenario->backend = sim_backend_open(scenario->world);
     scenario_mark(scenario, scenario->current, 0);
     return true;
@@ -164,6 +175,7 @@ bool scenario_need_world(struct scenario *scenario) {
     world_destroy(world);
     return false;
   }
+  begin_history_of_course(scenario, world);
   scenario_adopt(scenario, world);
   scenario_mark(scenario, scenario->current, 0);
   return true;
@@ -257,12 +269,8 @@ struct pipeline_objects *scenario_given(struct scenario *scenario) {
 bool scenario_is_on_given(struct scenario *scenario, enum control_object object,
                           const char *owner) {
   const struct pipeline_objects *given = scenario_given(scenario);
-  if (!scenario->pipeline.fed || given->object != object)
-    return true;
-  for (size_t i = 0; i < given->count; i++)
-    if (object_name_is(given->names[i], owner))
-      return true;
-  return false;
+  return !scenario->pipeline.fed || given->object != object ||
+         name_list_find(&given->list, owner) != NAME_INDEX_NONE;
 }
 
 struct pipeline_objects *scenario_handed_on(struct scenario *scenario) {

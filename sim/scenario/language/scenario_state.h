@@ -10,6 +10,7 @@
 #include "sim/requests/world.h"
 #include "sim/scenario/language/gap_record.h"
 #include "sim/scenario/language/member.h"
+#include "sim/scenario/language/name_list.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/scenario_options.h"
 #include "sim/scenario/language/typed_answer.h"
@@ -17,7 +18,7 @@
 #include "sim/text/string_list.h"
 #include "sim/text/text.h"
 
-enum { SCENARIO_NAME_UNITS = 160, PIPELINE_MAX = 1024, SCENARIO_WAIT_MAX_HOURS = 24 };
+enum { SCENARIO_NAME_UNITS = 160, SCENARIO_WAIT_MAX_HOURS = 24 };
 
 /* What Get-VM, Get-ClusterFaultDomain and Get-ClusterAvailableDisk hand on, beside the objects of
  * control codes. */
@@ -29,8 +30,7 @@ enum { SCENARIO_NAME_UNITS = 160, PIPELINE_MAX = 1024, SCENARIO_WAIT_MAX_HOURS =
 /* Objects one cmdlet hands to the next. */
 struct pipeline_objects {
   enum control_object object; /* what they are */
-  size_t count;
-  char names[PIPELINE_MAX][NAME_BYTES_MAX];
+  struct name_list list;
 };
 
 struct object_list;
@@ -72,6 +72,10 @@ struct scenario {
   uint64_t file_digest; /* of the file that runs; 0 in a session */
   size_t current;       /* command */
   struct scenario_course course;
+  /* Unless it is 0, a new world gets a history with so many checkpoints.  While that history lasts,
+   * it stands for `course`, and is much quicker to repeat. */
+  unsigned history_checkpoints;
+  bool history_is_course;
   size_t lines_without_task; /* so many lines of `course` need not be searched again */
   struct world *world; /* made by the first command that needs it; none where `backend` has none */
   struct world *blank; /* a session's world while all its commands are undone; else NULL */

@@ -110,8 +110,8 @@ static uint32_t add(const struct cmdlet *cmdlet, const char *name, const char *i
 }
 
 static bool is_given(const struct pipeline_objects *given, const char *id) {
-  for (size_t i = 0; i < given->count; i++)
-    if (strcmp(given->names[i], id) == 0)
+  for (size_t i = 0; i < given->list.count; i++)
+    if (strcmp(given->list.names[i], id) == 0)
       return true;
   return false;
 }

@@ -60,14 +60,14 @@ void cmdlet_get_parameter(struct cmdlet *cmdlet) {
       .scenario = scenario, .names = cmdlet_argument(cmdlet, "Name"), .table = &table};
   if (!has_objects(cmdlet))
     return;
-  for (size_t i = 0; i < given->count; i++) {
-    listing.object = given->names[i];
+  for (size_t i = 0; i < given->list.count; i++) {
+    listing.object = given->list.names[i];
     uint32_t status = object_properties(scenario, cmdlet->cluster,
                                         &(struct object_name){given->object, listing.object}, true,
                                         add_parameter, &listing);
     if (status != WIN32_SUCCESS)
       cmdlet_error(cmdlet, status, "The properties of '%s' could not be read.", listing.object);
-    else if (i + 1 == given->count) /* a property that one of the objects has is not missing */
+    else if (i + 1 == given->list.count) /* a property that one of the objects has is not missing */
       for (const char *name; (name = cmdlet_unmatched(listing.names, &listing.matched)) != NULL;)
         cmdlet_error(cmdlet, WIN32_INVALID_PARAMETER, "'%s' has no property '%s'.", listing.object,
                      name);
@@ -159,8 +159,8 @@ void cmdlet_set_parameter(struct cmdlet *cmdlet) {
   }
   if (!has_objects(cmdlet))
     return;
-  for (size_t i = 0; i < given->count; i++) {
-    struct object_name object = {given->object, given->names[i]};
+  for (size_t i = 0; i < given->list.count; i++) {
+    struct object_name object = {given->object, given->list.names[i]};
     uint32_t status = change_one(scenario, cmdlet->cluster, &object, &change);
     if (status == WIN32_RESOURCE_PROPERTIES_STORED)
       scenario_warn(scenario,

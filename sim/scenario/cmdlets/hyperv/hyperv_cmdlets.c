@@ -8,11 +8,10 @@ static bool is_of_given(struct scenario *scenario, const struct vm *vm) {
   const struct pipeline_objects *given = scenario_given(scenario);
   if (!scenario->pipeline.fed || given->object != CONTROL_OBJECT_RESOURCE)
     return true;
-  for (size_t i = 0; vm->resource != CLUSTER_NONE && i < given->count; i++)
-    if (object_name_is(given->names[i],
-                       cluster_name(world_cluster(scenario->world), OBJECT_RESOURCE, vm->resource)))
-      return true;
-  return false;
+  return vm->resource != CLUSTER_NONE &&
+         scenario_is_on_given(
+             scenario, CONTROL_OBJECT_RESOURCE,
+             cluster_name(world_cluster(scenario->world), OBJECT_RESOURCE, vm->resource));
 }
 
 /* Whether a group or resource that was named is the VM's. */

@@ -74,9 +74,9 @@ void storage_each_input(struct cmdlet *cmdlet, storage_visit *visit, void *conte
   const struct cmdlet_parameter *named = cmdlet_argument(cmdlet, "StorageObject");
   const struct pipeline_objects *given = scenario_given(cmdlet->scenario);
   bool fed = cmdlet->scenario->pipeline.fed;
-  size_t count = fed ? given->count : named != NULL ? named->value_count : 0;
+  size_t count = fed ? given->list.count : named != NULL ? named->value_count : 0;
   for (size_t i = 0; i < count; i++)
-    if (!visit_id(cmdlet, fed ? given->names[i] : named->values[i], visit, context))
+    if (!visit_id(cmdlet, fed ? given->list.names[i] : named->values[i], visit, context))
       return;
 }
 

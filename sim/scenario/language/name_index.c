@@ -1,11 +1,11 @@
-#include "sim/estate/name_index.h"
+#include "sim/scenario/language/name_index.h"
 #include "model/state/object_name.h"
 #include <assert.h>
 #include <stdint.h>
 #include <stdlib.h>
 
 /* Returns the slot that holds the name, or the free slot where it belongs. */
-static struct named_object *place_of(const struct name_index *index, const char *name) {
+static struct indexed_name *place_of(const struct name_index *index, const char *name) {
   size_t place = object_name_hash(name) % index->room;
   while (index->places[place].name != NULL && !object_name_equal(index->places[place].name, name))
     place = (place + 1) % index->room;
@@ -30,14 +30,14 @@ bool name_index_add(struct name_index *index, const char *name, size_t object) {
   assert(index != NULL && name != NULL);
   if (index->count * 2 >= index->room && !grow(index))
     return false;
-  struct named_object *place = place_of(index, name);
+  struct indexed_name *place = place_of(index, name);
   index->count += place->name == NULL;
-  *place = (struct named_object){name, object};
+  *place = (struct indexed_name){name, object};
   return true;
 }
 
 size_t name_index_find(const struct name_index *index, const char *name) {
-  const struct named_object *place = index->count == 0 ? NULL : place_of(index, name);
+  const struct indexed_name *place = index->count == 0 ? NULL : place_of(index, name);
   return place == NULL || place->name == NULL ? NAME_INDEX_NONE : place->object;
 }
 

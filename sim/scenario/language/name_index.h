@@ -1,12 +1,12 @@
-#ifndef SIM_ESTATE_NAME_INDEX_H
-#define SIM_ESTATE_NAME_INDEX_H
+#ifndef SIM_SCENARIO_LANGUAGE_NAME_INDEX_H
+#define SIM_SCENARIO_LANGUAGE_NAME_INDEX_H
 /* A case-insensitive index from names to object numbers. */
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
 struct name_index {
-  struct named_object {
+  struct indexed_name {
     const char *name; /* NULL in a free slot */
     size_t object;
   } * places; /* a hash table that is never full */
