@@ -24,7 +24,7 @@ enum timing {
   TIMING_COUNT
 };
 
-enum { OBSERVERS_MAX = 4, ENGINE_FOLLOW_UPS = 256 };
+enum { OBSERVERS_MAX = 4, ENGINE_FOLLOW_UPS = 256, ENGINE_FAULT_CHAINS = 256 };
 
 /* A fault that waits: for a time, or for a machine to enter a phase. */
 struct fault {
@@ -38,7 +38,8 @@ struct fault {
   uint64_t stream; /* they come from; 0: the fault's place, as in databases that have none */
   /* For unmet_faults.h; a database has neither. */
   uint32_t number;
-  bool awaits_first; /* it recurs, and has not happened yet */
+  bool awaits_first;      /* it recurs, and has not happened yet */
+  uint32_t next_in_chain; /* see fault_chains.h; a database does not have it */
 };
 
 /* A fault that has just happened, and what was in place before (fault_overlap.h). */
@@ -132,7 +133,8 @@ struct engine {
   struct kept_cautions cautions;
   struct view views[VIEWS_MAX];
   struct unmet_faults unmet;
-  struct fault *faults; /* cluster_fault_limit() of them */
+  struct fault *faults;                       /* cluster_fault_limit() of them */
+  uint32_t fault_chains[ENGINE_FAULT_CHAINS]; /* their first links */
 };
 
 /* Everything the simulation needs, in one go; NULL when memory is short. */

@@ -238,6 +238,8 @@ bool engine_copy(struct engine *to, const struct engine *from) {
   to->shut_down = from->shut_down;
   to->validations = from->validations;
   memcpy(to->validated_by, from->validated_by, sizeof to->validated_by);
+  if (to->fault_count + from->fault_count > 0)
+    memcpy(to->fault_chains, from->fault_chains, sizeof to->fault_chains);
   to->fault_count = from->fault_count;
   memcpy(&to->unmet, &from->unmet,
          offsetof(struct unmet_faults, listed) + from->unmet.count * sizeof *from->unmet.listed);

@@ -1,5 +1,6 @@
 #include "sim/engine/fault_overlap.h"
 #include "model/hardware/hardware.h"
+#include "sim/engine/fault_chains.h"
 #include "sim/engine/view_blocks.h"
 
 static const struct cluster *view_of_subject(const struct engine *engine,
@@ -65,7 +66,8 @@ static const struct timer *pending_end(const struct engine *engine, uint32_t ind
 
 /* After a repair by hand, the end of a short fault must not bring an earlier amount back. */
 static void forget_amounts(struct engine *engine, const struct event *repair) {
-  for (uint32_t i = 0; i < engine->fault_count; i++) {
+  for (uint32_t i = fault_chains_first(engine, repair->subject); i != CLUSTER_NONE;
+       i = fault_chains_next(engine, i)) {
     const struct timer *end = pending_end(engine, i, repair);
     if (end != NULL && !engine_is_same_fault(&end->event, repair))
       event_queue_arm(view_blocks_queue(engine, 0), engine_fault_timer(engine, i), end->at,
@@ -81,7 +83,8 @@ static bool has_struck_for_good(const struct fault *other) {
 /* Returns NULL if no fault with this repair will end. */
 static const struct timer *last_end(const struct engine *engine, const struct event *repair) {
   const struct timer *last = NULL;
-  for (uint32_t i = 0; i < engine->fault_count; i++) {
+  for (uint32_t i = fault_chains_first(engine, repair->subject); i != CLUSTER_NONE;
+       i = fault_chains_next(engine, i)) {
     const struct timer *end = pending_end(engine, i, repair);
     last = end != NULL && (last == NULL || end->at > last->at) ? end : last;
   }
@@ -93,7 +96,8 @@ static bool was_in_place(const struct engine *engine, const struct fault_onset *
                          bool is_random, const struct event *repair) {
   if (onset->is_new && onset->earlier_amount == 0)
     return false;
-  for (uint32_t i = 0; i < engine->fault_count && !is_random; i++)
+  for (uint32_t i = fault_chains_first(engine, repair->subject); i != CLUSTER_NONE && !is_random;
+       i = fault_chains_next(engine, i))
     is_random =
         has_struck_for_good(&engine->faults[i]) && shares_repair(&engine->faults[i], repair);
   return is_random;
@@ -117,7 +121,8 @@ enum fault_overlap fault_overlap_settle(struct engine *engine, const struct faul
   }
   *ending = last->event;
   bool has_canceled = false, is_covered = false;
-  for (uint32_t i = 0; i < engine->fault_count; i++) {
+  for (uint32_t i = fault_chains_first(engine, repair.subject); i != CLUSTER_NONE;
+       i = fault_chains_next(engine, i)) {
     const struct fault *other = &engine->faults[i];
     const struct timer *its = pending_end(engine, i, &repair);
     if (its == NULL ||

@@ -1,6 +1,7 @@
 /* Faults of the world: at a time, when a machine enters a phase, again and again. */
 #include "model/state/digest.h"
 #include "sim/engine/engine.h"
+#include "sim/engine/fault_chains.h"
 #include "sim/engine/fault_overlap.h"
 #include "sim/engine/random_stream.h"
 #include "sim/engine/view_blocks.h"
@@ -34,10 +35,13 @@ uint32_t engine_room_for_faults(const struct engine *engine) {
 
 static void take(struct engine *engine, uint32_t fault, struct fault queued) {
   assert(fault <= engine->fault_count && !engine->faults[fault].waiting);
-  if (fault >= engine->fault_count)
-    engine->fault_count = fault + 1;
+  if (fault < engine->fault_count)
+    fault_chains_remove(engine, fault);
+  else
+    engine->fault_count++;
   queued.number = ++engine->unmet.numbered;
   engine->faults[fault] = queued;
+  fault_chains_add(engine, fault);
 }
 
 bool engine_queue_fault_at(struct engine *engine, uint64_t at, const struct event *event) {

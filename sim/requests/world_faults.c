@@ -85,10 +85,10 @@ uint32_t world_room_for_faults(const struct world *world) {
 
 uint32_t world_happens_again(struct world *world, const struct event *event,
                              const struct world_recurrence *again) {
-  if (world_room_for_faults(world) == 0)
-    return world_refuse_beyond(world, LIMIT_FAULTS);
   if (again->delay > 0 || again->mean > 0)
     return queue(world, queue_recurring, (struct fault){.event = *event, .again = *again});
+  if (world_room_for_faults(world) == 0)
+    return world_refuse_beyond(world, LIMIT_FAULTS);
   struct begun_fault fault = {.again = *again};
   uint32_t status = begin_fault(world, event, &fault.onset);
   return status != WIN32_SUCCESS || world_do(world, queue_begun, &fault, sizeof fault)

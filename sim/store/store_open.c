@@ -5,6 +5,7 @@
 #include "model/state/status.h"
 #include "model/updating/updating_run.h"
 #include "sim/engine/disk_copies.h"
+#include "sim/engine/fault_chains.h"
 #include "sim/engine/migration_bandwidth.h"
 #include "sim/engine/view_blocks.h"
 #include "sim/store/store_copy.h"
@@ -315,6 +316,7 @@ static bool load_content(struct loader *loader) {
     return false;
   if (loader->engine->fault_count > cluster_fault_limit(&loader->engine->cluster->limits))
     return wrong(loader, "there are too many faults");
+  fault_chains_rebuild(loader->engine);
   const char *problem = store_read_sides(loader->store);
   if (problem == NULL)
     problem = store_load_cautions(loader->store);

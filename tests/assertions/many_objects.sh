@@ -92,4 +92,13 @@ expect 0 '' stored
 reopened() { printf '%s\n' 'advance 2h' 'check ever vm v* VmState Off' | wsfcsim shell --db faults.db; }
 expect 0 '' reopened
 
+# A stored fault still outlasts a shorter one of the same host.
+crashed() { echo 'fault host H3 crash mean=1s for=10h' | wsfcsim shell hundred.scn --db crash.db; }
+expect 0 '' crashed
+overlapped() {
+  printf '%s\n' 'advance 1min' 'fault host H3 crash in 1s for=1min' 'advance 1h' 'check node H3 State Down' |
+    wsfcsim shell --db crash.db
+}
+expect 0 '' overlapped
+
 [ "$bad" -eq 0 ]
