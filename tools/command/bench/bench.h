@@ -7,6 +7,17 @@
 
 enum { BENCH_ROUNDS_MIN = 7 }; /* memory passes of a measured migration, the rest not counted */
 
+/* The scenarios of bench_growth(). */
+enum growth_shape {
+  GROWTH_NEVER,
+  GROWTH_DOWNTIME,
+  GROWTH_FINAL_CHECKS,
+  GROWTH_CHECKED_MOVES,
+  GROWTH_OVERLAPS,
+  GROWTH_FAULTS_OF_ALL,
+  GROWTH_PIPELINES,
+};
+
 struct bench_sample {
   double value;     /* in the row's unit */
   double yardstick; /* the same work done by what the row is compared with; 0: nothing */
