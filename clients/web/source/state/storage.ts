@@ -177,6 +177,7 @@ export function askBeforeLeaving(isNeeded: () => boolean): void {
 
 /** The page saves its work when it is left, so nothing is kept from here on. */
 function startAfresh(): void {
+  if (isLeaving) return; // each further change of the storage would begin another reload
   isLeaving = true;
   tab.clear();
   succeeds(() => history.replaceState(null, '', location.href.replace(/#.*/, '')));
