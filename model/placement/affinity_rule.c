@@ -116,6 +116,16 @@ static bool comes_along(const struct cluster *cluster, uint64_t together, uint32
          !group_move_runs_nothing(cluster, index) && node_takes_part(cluster, group->owner);
 }
 
+bool affinity_rule_takes_others_along(const struct cluster *cluster, uint32_t index) {
+  const struct group *group = cluster_group(cluster, index);
+  uint64_t together = group->rules & rules_of_type(cluster, AFFINITY_RULE_SAME_NODE);
+  for (uint32_t i = 0; together != 0 && i < cluster->count[OBJECT_GROUP]; i++)
+    if (i != index && comes_along(cluster, together, i) &&
+        cluster_group(cluster, i)->owner == group->owner)
+      return true;
+  return false;
+}
+
 /* "If a move rule is valid, all groups and roles that are affected will also move." */
 uint32_t affinity_rule_refusal(const struct cluster *cluster, uint32_t index, uint32_t node,
                                bool ignored) {

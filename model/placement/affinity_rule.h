@@ -47,6 +47,9 @@ void affinity_rule_ignore(struct cluster *cluster, uint32_t group, bool ignored,
 /* The group has come to another node: those that are to be with it come after it. */
 void affinity_rule_call_along(struct cluster *cluster, uint32_t group, struct effects *effects);
 
+/* Whether a role runs on the group's node that would follow the group to another one. */
+bool affinity_rule_takes_others_along(const struct cluster *cluster, uint32_t group);
+
 /* A group leaves its rules: it is deleted. */
 void affinity_rule_lose(struct cluster *cluster, uint32_t group, struct effects *effects);
 

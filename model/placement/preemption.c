@@ -48,10 +48,10 @@ static const struct vm *machine_of(const struct cluster *cluster, uint32_t group
 
 /* --- who makes room --- */
 
-static bool gives_way(const struct cluster *cluster, uint32_t index, uint32_t to) {
+static bool gives_way(const struct cluster *cluster, uint32_t index, uint32_t to, uint32_t node) {
   const struct group *group = cluster_group(cluster, index),
                      *preemptor = cluster_group(cluster, to);
-  if (group->owner != preemptor->owner || group->priority >= preemptor->priority) /* PLC-016 */
+  if (group->owner != node || group->priority >= preemptor->priority) /* PLC-016 */
     return false;
   const struct vm *vm = machine_of(cluster, index);
   return vm != NULL && vm->resource != CLUSTER_NONE &&
@@ -99,7 +99,7 @@ static struct room look(const struct cluster *cluster, uint32_t index) {
   for (uint32_t i = 0; (i = next_candidate(cluster, i, owner)) < count; i++) {
     if (cluster_group(cluster, i)->preemptor == index) {
       room.coming += machine_of(cluster, i)->memory;
-    } else if (gives_way(cluster, i, index)) {
+    } else if (gives_way(cluster, i, index, owner)) {
       room.possible += machine_of(cluster, i)->memory;
       if (room.next == CLUSTER_NONE || better(cluster, i, room.next))
         room.next = i;
@@ -119,6 +119,16 @@ static bool may_preempt(const struct cluster *cluster, uint32_t index) {
          cluster_group(cluster, index)->priority >=
              property_configured_of_cluster(
                  cluster, SCHEMA_CLUSTER_MINIMUM_PREEMPTOR_PRIORITY); /* PLC-018 */
+}
+
+bool preemption_would_make_room(const struct cluster *cluster, uint32_t index, uint32_t node) {
+  uint32_t count = cluster->count[OBJECT_GROUP];
+  struct group_selection owned = {.owners = node_set_of(node)};
+  uint64_t memory = host_usage_free_memory(cluster, node);
+  for (uint32_t i = 0; (i = group_index_next(cluster, i, count, owned)) < count; i++)
+    if (gives_way(cluster, i, index, node))
+      memory += machine_of(cluster, i)->memory;
+  return memory >= machine_of(cluster, index)->memory && may_preempt(cluster, index);
 }
 
 static void preempt(struct cluster *cluster, uint32_t index, uint32_t preemptor,

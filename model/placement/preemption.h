@@ -11,6 +11,9 @@ enum { GROUP_PREEMPTED = 0x2 };
  * They are told to, one a step. */
 bool preemption_waits(struct cluster *cluster, uint32_t group, struct effects *effects);
 
+/* Whether the group's VM could get its memory on this node by stopping VMs of a lower priority. */
+bool preemption_would_make_room(const struct cluster *cluster, uint32_t group, uint32_t node);
+
 /* Nothing of the group is to come online any more: it waits no longer. */
 void preemption_end_wait(struct cluster *cluster, uint32_t group, struct effects *effects);
 

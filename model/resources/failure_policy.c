@@ -100,6 +100,13 @@ static bool has_retry_left(const struct cluster *cluster, const struct resource 
   return resource->retry_period != FOREVER && !(once && resource->retried);
 }
 
+bool failure_policy_has_given_up(const struct cluster *cluster, uint32_t index) {
+  const struct resource *resource = cluster_resource(cluster, index);
+  return resource->state == RESOURCE_FAILED &&
+         (resource->wait == WAIT_RETRY || !has_retry_left(cluster, resource) ||
+          resource->restart_action == RESTART_ACTION_DONT_RESTART);
+}
+
 static void await_retry(struct cluster *cluster, uint32_t index, struct effects *effects) {
   const struct resource *resource = cluster_resource(cluster, index);
   give_up_witness(cluster, index, effects);

@@ -37,6 +37,10 @@ uint32_t failure_policy_failovers_left(const struct cluster *cluster, uint32_t g
  * Offline, and comes online with its provider. */
 bool failure_policy_retries_for_ever(const struct cluster *cluster);
 
+/* Whether the resource has failed on its present owner and is left to its retries, or gets none.
+ * After a failover to a node that does not start it, it is Failed but waits for nothing. */
+bool failure_policy_has_given_up(const struct cluster *cluster, uint32_t resource);
+
 /* Event handlers, see event.def. */
 bool failure_policy_fail(struct cluster *cluster, const struct event *event,
                          struct effects *effects);

@@ -27,6 +27,7 @@
 #include "sim/engine/resource_timers.h"
 #include "sim/engine/shutdown_timers.h"
 #include "sim/engine/sides.h"
+#include "sim/engine/skipped_retries.h"
 #include "sim/engine/updating_client.h"
 #include "sim/engine/view_blocks.h"
 
@@ -358,6 +359,8 @@ static void end_instant(struct engine *engine) {
 
 bool engine_apply(struct engine *engine, const struct event *event, struct effects *effects) {
   struct event placed = free_place_for(engine, event);
+  if (engine->skipping.has_parked)
+    skipped_retries_resume(engine);
   engine->request = event;
   bool legal = event_routing_bring(engine, &placed, effects);
   engine->request = NULL;
@@ -397,6 +400,17 @@ static void run_fault(struct engine *engine, uint32_t fault, const struct event 
   unmet_faults_note_timer(engine, fault, event, legal || outlasts);
 }
 
+/* A skipped timer counts as an instant, because a history finds its way by their number. */
+static OUT_OF_LINE bool skip_timer(struct engine *engine, uint32_t timer) {
+  if (skipped_retries_park(engine, timer)) {
+    engine->instants++;
+    return true;
+  }
+  if (engine->skipping.has_parked)
+    skipped_retries_resume(engine);
+  return false;
+}
+
 void engine_run_next(struct engine *engine) {
   if (engine->view_count > 1)
     view_blocks_enter(engine, view_blocks_next(engine));
@@ -407,6 +421,8 @@ void engine_run_next(struct engine *engine) {
   assert(engine->queue.timers[timer].at >= engine->now);
   engine->now = engine->queue.timers[timer].at;
   event_queue_cancel(&engine->queue, timer);
+  if (engine->skipping.is_on && skip_timer(engine, timer))
+    return;
   if (event.kind == EVENT_STATE_SENT && migration_transfer_memory_sent(engine, &event)) {
     end_instant(engine);
     return;

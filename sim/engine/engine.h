@@ -49,6 +49,12 @@ struct fault_onset {
   bool is_new;             /* it has changed something */
 };
 
+/* See skipped_retries.h.  Only trials skip retries, so a database has none of this. */
+struct retry_skipping {
+  bool is_on, has_parked;
+  uint64_t after;
+};
+
 /* How many lines of the event log, and notifications, are kept: the oldest are overwritten. */
 enum { ENGINE_LOG_MAX = 4096, ENGINE_NOTIFICATIONS_MAX = 4096 };
 
@@ -129,6 +135,7 @@ struct engine {
   /* How often hosts were validated, and the last validation of each.  Only labs ask for them, so
    * they are not part of the digest or the database. */
   uint64_t validations, validated_by[NODES_MAX];
+  struct retry_skipping skipping;
   struct configuration_copies copies;
   struct kept_cautions cautions;
   struct view views[VIEWS_MAX];

@@ -235,6 +235,7 @@ bool engine_copy(struct engine *to, const struct engine *from) {
   to->over_smb = from->over_smb;
   to->compresses = from->compresses;
   to->fate = from->fate;
+  to->skipping = from->skipping;
   to->shut_down = from->shut_down;
   to->validations = from->validations;
   memcpy(to->validated_by, from->validated_by, sizeof to->validated_by);

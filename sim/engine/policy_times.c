@@ -2,6 +2,7 @@
  * world says (docs/fidelity.md, timings). */
 #include "model/control/object_property.h"
 #include "sim/engine/engine.h"
+#include "sim/engine/skipped_retries.h"
 #include "sim/engine/timed_properties.h"
 
 static const uint64_t millisecond = 1000, second = 1000000, hour = UINT64_C(3600) * 1000000;
@@ -101,7 +102,7 @@ uint64_t engine_is_alive_interval(const struct engine *engine, uint32_t resource
 
 static uint64_t left(const struct engine *engine, uint32_t timer, bool runs, uint64_t all) {
   return runs && event_queue_armed(&engine->queue, timer)
-             ? engine->queue.timers[timer].at - engine->now
+             ? skipped_retries_due_time(engine, timer) - engine->now
              : all;
 }
 

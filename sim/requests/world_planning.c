@@ -5,6 +5,7 @@
 #include "model/machines/vm_migration.h"
 #include "model/placement/host_usage.h"
 #include "model/placement/memory_promise.h"
+#include "sim/engine/skipped_retries.h"
 #include "sim/requests/world_state.h"
 #include <stddef.h>
 #include <string.h>
@@ -55,6 +56,15 @@ void world_fix_memory_at_demand(struct world *world) {
           fix_at_demand(cluster, i, demand);
       }
   }
+}
+
+void world_skip_retries(struct world *world, uint64_t after) {
+  assert(world->store == NULL && world->history == NULL);
+  skipped_retries_begin(world->engine, after);
+}
+
+bool world_skips_retries_of(const struct world *world, uint32_t group) {
+  return skipped_retries_apply_to(world->engine, group);
 }
 
 void world_set_reported(struct world *world, bool reported) {

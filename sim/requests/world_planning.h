@@ -10,6 +10,12 @@ void world_add_host_memory(struct world *world, uint32_t node, uint64_t bytes);
  * is free.  A VM keeps a larger startup memory. */
 void world_fix_memory_at_demand(struct world *world);
 
+/* After this time, a role's retries are skipped while no host has room for its VM. */
+void world_skip_retries(struct world *world, uint64_t after);
+
+/* Whether that applies to this group now. */
+bool world_skips_retries_of(const struct world *world, uint32_t group);
+
 /* Turns the event log and the notifications on or off; see world_leave_unreported(). */
 void world_set_reported(struct world *world, bool reported);
 

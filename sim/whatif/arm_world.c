@@ -1,11 +1,13 @@
 #include "sim/whatif/arm_world.h"
 #include "model/groups/group.h"
 #include "model/placement/placement.h"
+#include "model/resources/failure_policy.h"
 #include "sim/requests/requests.h"
 #include "sim/requests/world_differences.h"
 #include "sim/requests/world_faults.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_planning.h"
+#include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/saved_lines.h"
@@ -15,6 +17,9 @@
 /* A planner asks about real hosts, which compress by default.  A database keeps its own option. */
 static const struct scenario_options as_on_windows = {.compresses = true};
 static const struct scenario_options as_in_scenarios;
+
+/* For this long, a trial skips no retry.  So --lose, whose answer tells of them, has them all. */
+#define TRIAL_UNABRIDGED_TIME (UINT64_C(2) * 3600 * 1000000)
 
 struct arm_world {
   const struct study *study;
@@ -302,8 +307,9 @@ static bool is_down(const struct world *world, void *context) {
   return watch->down > 0;
 }
 
-/* Starts every role that is still down, if a host has enough free memory. */
-static void start_what_fits(struct arm_world *arm) {
+/* Tries to start every role that is still down.  Returns whether one of them may find room. */
+static bool start_what_fits(struct arm_world *arm) {
+  bool has_hope = false;
   struct world *world = arm->scenario->world;
   const struct cluster *cluster = world_cluster(world);
   struct session session = {.world = world, .node = CLUSTER_NONE, .all_access = true};
@@ -314,10 +320,24 @@ static void start_what_fits(struct arm_world *arm) {
     enum group_state state = group_state_of_members(cluster, group);
     if (state == GROUP_ONLINE || state == GROUP_PENDING)
       continue;
+    bool is_stranded = world_skips_retries_of(world, group);
+    has_hope = has_hope || !is_stranded;
+    /* A role that is only offline gets a try, after which it starts as soon as there is room. */
+    if (is_stranded && failure_policy_has_given_up(cluster, cluster_vm(cluster, i)->resource))
+      continue;
     uint32_t node = placement_choose(cluster, group, PLACEMENT_NODE_FAILURE);
     if (node != CLUSTER_NONE)
       (void)request_online_group(&session, group, node, 0);
   }
+  return has_hope;
+}
+
+/* Until the next event, each look of the operator would find the same as the last one. */
+static void skip_looks(struct world *world, uint64_t after, uint64_t horizon) {
+  uint64_t now = world_now(world), next = world_next_time(world);
+  uint64_t end = next < horizon ? next : horizon;
+  if (end > now)
+    (void)world_run(world, now + (end - now - 1) / after * after, NULL, NULL);
 }
 
 /* Lets time pass to the horizon; while something is down, the operator looks at it now and then. */
@@ -327,7 +347,8 @@ static void pass_time(struct arm_world *arm, uint64_t horizon) {
   while (after > 0 && world_run(world, horizon, is_down, &arm->watch) == WORLD_MET &&
          world_now(world) + after < horizon) {
     (void)world_run(world, world_now(world) + after, NULL, NULL);
-    start_what_fits(arm);
+    if (!start_what_fits(arm))
+      skip_looks(world, after, horizon);
   }
   (void)world_run(world, horizon, NULL, NULL);
 }
@@ -341,6 +362,7 @@ static bool begin(struct arm_world *arm, uint64_t seed, bool counts_wanted_vms) 
   if (!world_restore(scenario->world, arm->ready))
     return false;
   world_set_fate(scenario->world, seed);
+  world_skip_retries(scenario->world, world_now(scenario->world) + TRIAL_UNABRIDGED_TIME);
   trial_problems_of_gaps(&(struct trial_problems){0}, scenario); /* of arm_world_lose() */
   arm->watch.counts_wanted_vms = counts_wanted_vms;
   outage_watch_begin(&arm->watch);
