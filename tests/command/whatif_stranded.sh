@@ -73,9 +73,13 @@ gives '1\|14400\|0\|few'
 study trial "$crash" 'advance 10d' '(Get-ClusterGroup BIG).Priority = 3000' 'await role BIG State Online within 11min'
 gives '2\|1440[0-9]\|2\|few'
 
-# On the paused node C, BIG is Failed but waits for nothing.  The operator's try on B lets it start as soon as A is back.
-study 'Suspend-ClusterNode C' trial "$crash for=14730min" 'fault host B crash in 5d for=1d' "$operator" 'horizon 30d'
-gives '2\|16231\|0\|few'
+# When D crashes, BIG goes to a paused node, where it is Failed but waits for nothing.  The operator's next try on D lets
+# it start as soon as A is back.
+hosts='host D memory=8GiB'
+study "$add_d" 'Suspend-ClusterNode B' 'Suspend-ClusterNode C' trial "$crash for=14730min" 'fault host D crash in 5d for=1d' \
+  "$operator" 'horizon 30d'
+gives '1\|14730\|0\|few'
+hosts=''
 
 # On 2008 R2, only a retry finds the room.  It needs a failover, which has to wait for the next FailoverPeriod.
 level='2008 R2'
