@@ -2,6 +2,7 @@
 #include "model/state/digest.h"
 #include "model/state/snapshot.h"
 #include "model/views/configuration.h"
+#include "sim/engine/engine_scratch.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -28,9 +29,8 @@ static size_t likely_size(const struct cluster *cluster) {
   return 256 + 64 * objects;
 }
 
-uint32_t configuration_copies_make(struct configuration_copies *copies,
-                                   const struct cluster *cluster, struct cluster *scratch,
-                                   bool last) {
+static uint32_t make_copy(struct configuration_copies *copies, const struct cluster *cluster,
+                          struct cluster *scratch, bool last) {
   cluster_copy(scratch, cluster);
   configuration_alone(scratch);
   struct configuration_copy heading = {.number = copies->made + 1,
@@ -49,6 +49,13 @@ uint32_t configuration_copies_make(struct configuration_copies *copies,
     }
     free(copies->copy[--copies->count]);
   }
+}
+
+uint32_t configuration_copies_make(struct configuration_copies *copies,
+                                   const struct cluster *cluster, bool last) {
+  uint32_t number = make_copy(copies, cluster, engine_scratch_take(), last);
+  engine_scratch_release();
+  return number;
 }
 
 bool configuration_copies_add(struct configuration_copies *copies,

@@ -21,11 +21,9 @@ struct configuration_copies {
   struct configuration_copy *copy[CONFIGURATION_COPIES_MAX]; /* by ascending numbers */
 };
 
-/* A copy of a cluster's configuration; `scratch` is a block of the same size.  Returns its number,
- * or 0 if out of memory. */
+/* A copy of a cluster's configuration.  Returns its number, or 0 if out of memory. */
 uint32_t configuration_copies_make(struct configuration_copies *copies,
-                                   const struct cluster *cluster, struct cluster *scratch,
-                                   bool last);
+                                   const struct cluster *cluster, bool last);
 
 /* Adds a stored copy. Takes all fields from `heading` except the digest. Returns false if out of
  * memory. */

@@ -54,6 +54,7 @@ static void (*const carriers[ORDER_KIND_COUNT])(struct engine *engine,
                                                 const struct order *order) = {
 #define ORDER(name, subject, carrier) [ORDER_##name] = carrier##_carry_out,
 #include "model/state/order.def"
+#include "sim/engine/engine_scratch.h"
 #undef ORDER
 };
 
@@ -485,7 +486,8 @@ void engine_set_performance(struct engine *engine, enum world_performance perfor
 }
 
 static void check_view(struct engine *engine) {
-  invariant_check_all(engine->cluster, engine->scratch);
+  invariant_check_all(engine->cluster, engine_scratch_take());
+  engine_scratch_release();
   for (uint32_t vm = 0; vm < engine->cluster->count[OBJECT_VM]; vm++) {
     enum vm_migration_phase phase = cluster_vm(engine->cluster, vm)->migration.phase;
     bool flows = engine->sharing.flows[vm].running && !cluster_vm(engine->cluster, vm)->reserved;

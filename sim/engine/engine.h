@@ -85,7 +85,6 @@ enum { VIEWS_MAX = NODES_MAX + 1 };
 
 struct engine {
   struct cluster *cluster; /* of the view that is entered, like the queue */
-  struct cluster *scratch; /* for checks of the whole state */
   uint64_t now, sequence, records, instants;
   uint64_t digest; /* of every record so far */
   struct event_queue queue;

@@ -1,17 +1,13 @@
 /* An engine's memory: allocated in one go, copied, freed. */
-#ifndef _DEFAULT_SOURCE
-#define _DEFAULT_SOURCE /* for madvise() */
-#endif
 #include "model/hardware/hardware_rows.h"
 #include "model/properties/property_number.h"
 #include "model/state/digest.h"
 #include "sim/engine/engine.h"
+#include "sim/engine/engine_scratch.h"
+#include "sim/engine/sparse_memory.h"
 #include "sim/engine/view_blocks.h"
 #include <stdlib.h>
 #include <string.h>
-#ifdef __linux__
-#include <sys/mman.h>
-#endif
 
 enum { LINKS_PER_HOST = 2 };
 
@@ -92,11 +88,9 @@ static size_t aligned(size_t bytes) {
 static size_t lay_out(const struct cluster_limits *limits, struct engine *engine) {
   unsigned char *block = (unsigned char *)engine;
   size_t at = aligned(sizeof *engine), cluster = aligned(model_size(limits));
-  if (engine != NULL) {
+  if (engine != NULL)
     engine->cluster = (struct cluster *)(void *)(block + at);
-    engine->scratch = (struct cluster *)(void *)(block + at + cluster);
-  }
-  at += 2 * cluster;
+  at += cluster;
 #define ARRAY(field, elements, used)                                                               \
   if (engine != NULL)                                                                              \
     engine->field = (void *)(block + at);                                                          \
@@ -120,29 +114,17 @@ static size_t lay_out(const struct cluster_limits *limits, struct engine *engine
   return at;
 }
 
-/* With transparent huge pages, the kernel would clear 2 MiB for each array that is touched. */
-static void avoid_huge_pages(unsigned char *block, size_t size) {
-#ifdef __linux__
-  enum { PAGE_MAX = 64 << 10, HUGE_PAGE = 2 << 20 }; /* the range must begin with a page */
-  if (size >= HUGE_PAGE)
-    (void)madvise(block + -(uintptr_t)block % PAGE_MAX, size - PAGE_MAX, MADV_NOHUGEPAGE);
-#else
-  (void)block;
-  (void)size;
-#endif
-}
-
 /* One block for all of it.  Few clusters are as large as Windows allows: the system gives zeroed
  * pages where they are touched and no others, as long as nobody clears recycled memory.  glibc
  * never recycles as much as this block has with Windows' limits (mallopt(3), M_MMAP_THRESHOLD). */
 struct engine *engine_create(const struct cluster_settings *settings) {
   const struct cluster_limits *limits = &settings->limits;
   assert(model_size(limits) > 0);
-  size_t size = lay_out(limits, NULL);
-  struct engine *engine = calloc(1, size);
-  if (engine == NULL)
+  struct engine *engine = sparse_memory_allocate(lay_out(limits, NULL));
+  if (engine == NULL || !engine_scratch_join(model_size(limits))) {
+    free(engine);
     return NULL;
-  avoid_huge_pages((unsigned char *)engine, size);
+  }
   (void)lay_out(limits, engine);
   model_init_sparse(engine->cluster, model_size(limits), settings);
   event_queue_init(&engine->queue, engine->queue.timers, engine->queue.heap,
@@ -259,5 +241,6 @@ void engine_destroy(struct engine *engine) {
   view_blocks_free(engine);
   configuration_copies_free(&engine->copies);
   kept_cautions_free(&engine->cautions);
+  engine_scratch_leave();
   free(engine);
 }

@@ -18,8 +18,7 @@ static bool configure(struct engine *engine, const struct event *event, struct e
   if (configuration_missed_by(engine->cluster) == 0)
     return engine_happen(engine, event, effects);
   struct effects later;
-  uint32_t copy =
-      configuration_copies_make(&engine->copies, engine->cluster, engine->scratch, false);
+  uint32_t copy = configuration_copies_make(&engine->copies, engine->cluster, false);
   if (copy == 0)
     return refuse(effects, WIN32_NOT_ENOUGH_MEMORY);
   engine->unsettled = true;

@@ -299,7 +299,7 @@ static bool end_view(struct engine *engine, uint32_t view) {
     return false;
   view_blocks_prune_copies(engine);
   if (view_hosts(cluster) != 0 &&
-      (last = configuration_copies_make(&engine->copies, cluster, engine->scratch, true)) == 0)
+      (last = configuration_copies_make(&engine->copies, cluster, true)) == 0)
     return starve(engine);
   for (uint32_t i = 0; i < cluster->count[OBJECT_NODE]; i++) {
     const struct node *node = cluster_node(cluster, i);

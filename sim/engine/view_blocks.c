@@ -2,6 +2,7 @@
 #include "model/state/digest.h"
 #include "model/state/node_set.h"
 #include "model/views/view.h"
+#include "sim/engine/engine_scratch.h"
 #include <stdlib.h>
 
 void view_blocks_enter(struct engine *engine, uint32_t view) {
@@ -168,9 +169,11 @@ void view_blocks_exchange_with_first(struct engine *engine, uint32_t view) {
   list_timers(engine, view, timers);
   for (uint32_t i = 0; i < timers->count; i++)
     view_blocks_exchange_timer(engine, timers->rows[i], 0, view);
-  cluster_copy(engine->scratch, engine->cluster);
+  struct cluster *scratch = engine_scratch_take();
+  cluster_copy(scratch, engine->cluster);
   cluster_copy(engine->cluster, engine->views[view].cluster);
-  cluster_copy(engine->views[view].cluster, engine->scratch);
+  cluster_copy(engine->views[view].cluster, scratch);
+  engine_scratch_release();
   engine->rewritten = true;
 }
 

@@ -1,5 +1,6 @@
 #include "sim/requests/world_questions.h"
 #include "model/views/view.h"
+#include "sim/engine/engine_scratch.h"
 #include "sim/engine/timed_properties.h"
 #include "sim/requests/world_state.h"
 
@@ -10,8 +11,11 @@ bool world_would_accept(const struct world *world, const struct event *event) {
                                    ? world_view_of_machine(world, event->subject)
                                    : world_view(world, 0);
   struct effects effects;
-  cluster_copy(world->engine->scratch, view);
-  return model_step_unchecked(world->engine->scratch, event, &effects);
+  struct cluster *scratch = engine_scratch_take();
+  cluster_copy(scratch, view);
+  bool accepts = model_step_unchecked(scratch, event, &effects);
+  engine_scratch_release();
+  return accepts;
 }
 
 struct heartbeats world_heartbeats(const struct world *world, uint32_t a, uint32_t b) {

@@ -9,6 +9,7 @@
 #include "model/storage/pool_repair.h"
 #include "model/views/configuration.h"
 #include "model/views/shared_world.h"
+#include "sim/engine/engine_scratch.h"
 #include "sim/engine/view_blocks.h"
 #include "sim/store/old_defaults.h"
 #include "sim/store/store_format.h"
@@ -147,10 +148,9 @@ static void convert_cluster(struct cluster *cluster, const struct conversion *co
     convert_default_owners(cluster);
 }
 
-/* Leaves the converted configuration in the engine's scratch block. */
-static bool convert_copy(struct engine *engine, const struct configuration_copy *copy,
+/* Leaves the converted configuration in `cluster`. */
+static bool convert_copy(struct cluster *cluster, const struct configuration_copy *copy,
                          const struct conversion *conversion, struct configuration_copies *to) {
-  struct cluster *cluster = engine->scratch;
   if (!snapshot_read(cluster, copy->bytes, copy->size) || !cluster_derive_members(cluster))
     assert(false && "the copy was checked when it was loaded");
   configuration_alone(cluster);
@@ -170,11 +170,16 @@ static bool convert_copy(struct engine *engine, const struct configuration_copy 
 static bool convert_copies(struct engine *engine, const struct conversion *conversion) {
   struct configuration_copies converted = {.made = engine->copies.made};
   for (uint32_t i = 0; i < engine->copies.count; i++) {
-    if (!convert_copy(engine, engine->copies.copy[i], conversion, &converted)) {
+    struct cluster *scratch = engine_scratch_take();
+    cluster_copy(scratch, engine->cluster); /* snapshot_read() needs the limits */
+    bool added = convert_copy(scratch, engine->copies.copy[i], conversion, &converted);
+    if (added)
+      shared_world_follow_numbers(engine->cluster, scratch);
+    engine_scratch_release();
+    if (!added) {
       configuration_copies_free(&converted);
       return false;
     }
-    shared_world_follow_numbers(engine->cluster, engine->scratch);
   }
   configuration_copies_free(&engine->copies);
   engine->copies = converted;

@@ -7,6 +7,7 @@
 #include "model/state/digest.h"
 #include "model/state/snapshot.h"
 #include "model/views/configuration.h"
+#include "sim/engine/engine_scratch.h"
 #include "sim/engine/view_blocks.h"
 #include "sim/store/store_state.h"
 #include <stdlib.h>
@@ -264,15 +265,18 @@ static const char *read_copy(struct store *store, sqlite3_stmt *row) {
   const uint8_t *bytes = sqlite3_column_blob(row, 2);
   size_t size = (size_t)sqlite3_column_bytes(row, 2);
   struct cluster *cluster =
-      model_init_sparse(engine->scratch, engine->cluster->size,
+      model_init_sparse(engine_scratch_take(), engine->cluster->size,
                         &(struct cluster_settings){.limits = engine->cluster->limits});
-  if (number < 1 || number > engine->copies.made || engine->copies.count == NODES_MAX ||
-      bytes == NULL || !snapshot_read(cluster, bytes, size) || !is_configuration(engine, cluster))
-    return "the configuration of a stopped node is damaged";
+  bool is_sound = number >= 1 && number <= engine->copies.made &&
+                  engine->copies.count != NODES_MAX && bytes != NULL &&
+                  snapshot_read(cluster, bytes, size) && is_configuration(engine, cluster);
   struct configuration_copy heading = {.number = (uint32_t)number,
                                        .epoch = cluster->epoch,
                                        .last = sqlite3_column_int64(row, 1) != 0,
                                        .size = size};
+  engine_scratch_release();
+  if (!is_sound)
+    return "the configuration of a stopped node is damaged";
   return configuration_copies_add(&engine->copies, &heading, bytes) ? NULL : no_memory;
 }
 

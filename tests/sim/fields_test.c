@@ -140,7 +140,7 @@ static struct engine *with_two_sides(void) {
   e->epochs = 1;
   cr_assert(sides_force(e, host));
   engine_look_from(e, CLUSTER_NONE);
-  cr_assert_eq(configuration_copies_make(&e->copies, e->cluster, e->scratch, false), 1);
+  cr_assert_eq(configuration_copies_make(&e->copies, e->cluster, false), 1);
   return e;
 }
 

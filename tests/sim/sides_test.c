@@ -4,6 +4,7 @@
 #include "model/state/digest.h"
 #include "model/state/snapshot.h"
 #include "model/views/configuration.h"
+#include "sim/engine/engine_scratch.h"
 #include "sim/engine/view_blocks.h"
 #include "sim/requests/requests.h"
 #include "sim/requests/world_state.h"
@@ -148,8 +149,8 @@ Test(sides, nodes_that_missed_the_same_share_a_copy, .init = open_lab, .fini = c
 
 Test(sides, every_property_with_a_field_is_configuration, .init = open_lab,
      .fini = clusapi_lab_close) {
-  struct cluster *block = world->engine->scratch;
   MUST("New-ClusterGroupSet S", "New-ClusterAffinityRule R -RuleType SameNode");
+  struct cluster *block = engine_scratch_take();
 #define OUTLASTS(object, field, type)                                                              \
   for (int value = 0; value < 2; value++) {                                                        \
     cluster_copy(block, world_cluster(world));                                                     \
@@ -164,11 +165,12 @@ Test(sides, every_property_with_a_field_is_configuration, .init = open_lab,
 #define GROUP_FIELD(id, field, type)         OUTLASTS(cluster_group(block, 0), field, type)
 #define RESOURCE_FIELD(id, field, type)      OUTLASTS(cluster_resource(block, 0), field, type)
 #include "model/properties/property_field.def"
+  engine_scratch_release();
 }
 
 Test(sides, a_snapshot_is_read_whole_or_not_at_all, .init = open_lab, .fini = clusapi_lab_close) {
   cr_assert_eq(world_set_switch(world, (enum model_switch)0, 1), 0);
-  struct cluster *block = world->engine->scratch;
+  struct cluster *block = engine_scratch_take();
   size_t size = snapshot_write(world_cluster(world), NULL, 0);
   uint8_t *bytes = malloc(size);
   cr_assert_eq(snapshot_write(world_cluster(world), bytes, size), size);
@@ -181,6 +183,7 @@ Test(sides, a_snapshot_is_read_whole_or_not_at_all, .init = open_lab, .fini = cl
   }
   cr_assert(snapshot_read(block, bytes, size) && cluster_derive_members(block));
   cr_assert_eq(digest_cluster(block), digest_cluster(world_cluster(world)));
+  engine_scratch_release();
   free(bytes);
 }
 

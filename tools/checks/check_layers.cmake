@@ -48,7 +48,7 @@ set(rows
   "model/reports@${reports}@${freestanding}"
   "model@${model}@${freestanding}"
   "sim/text@${state},sim/text@${libc}@uv\\.h"
-  "sim/engine@${model},sim/engine@${freestanding}@stdlib\\.h|sys/mman\\.h"
+  "sim/engine@${model},sim/engine@${freestanding}@(stdatomic|stdlib)\\.h|sys/mman\\.h"
   "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|fcntl|pthread|sys/stat|unistd)\\.h"
   "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"
   "sim/requests@${model},sim/engine,sim/store,sim/pace,sim/requests@${libc}"
@@ -108,7 +108,7 @@ set(door_jansson.h "sim/(estate/planner_json|http/http_request|server/journal_re
 set(door_poll.h "(sim/winrm/winrm_listener|tools/command/remote/(host_process|keeper)|tools/command/rehearse/rehearsed_process|tools/command/shell/line_editor|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
 set(door_unistd.h "(tools/command/((remote|sandbox)/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/store/store_hold|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
 set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
-set(door_sys/mman.h "(sim/engine/engine_memory|tools/command/rehearse/rehearsal_fast_run)\\.c")
+set(door_sys/mman.h "(sim/engine/sparse_memory|tools/command/rehearse/rehearsal_fast_run)\\.c")
 set(door_sys/event.h "sim/library/notify_events\\.c")
 set(door_pthread.h "(sim/(remote/process_forks|store/store_hold)\\.c|sim/remote/calling_thread\\.h|sim/win32/(system_threads\\.c|synchapi\\.h))")
 set(door_microhttpd.h "sim/http/http_library\\.h")

@@ -15,7 +15,7 @@ set(floors
   "model/control@${everyone}"
   "model/reports@${everyone}"
   "model,model/views@${everyone}"
-  "sim/engine@${everyone}|malloc|calloc|realloc|free|madvise")
+  "sim/engine@${everyone}|malloc|calloc|realloc|free|madvise|__aarch64_swp1_acq")
 set(checked "")
 set(problems "")
 
