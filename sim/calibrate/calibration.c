@@ -37,13 +37,15 @@ struct explained {
   double rest;  /* seconds of sending */
   struct copied_memory memory;
   bool is_outlier;
+  struct explained *next; /* the next migration of the same VM */
 };
 
 struct making {
   struct calibration *calibration;
   struct explained *items;
   size_t count;
-  double *values; /* scratch space: two values per migration */
+  struct explained **first; /* the first migration of each VM */
+  double *values;           /* scratch space: two values per migration */
   struct point *points;
 };
 
@@ -226,10 +228,13 @@ static bool same_name(const char *a, const char *b) {
 
 const struct calibrated_machine *calibration_machine(const struct calibration *calibration,
                                                      const char *name) {
-  for (size_t i = 0; i < calibration->machine_count; i++)
-    if (same_name(calibration->machines[i].name, name))
-      return &calibration->machines[i];
-  return NULL;
+  size_t index = name_index_find(&calibration->machine_names, name);
+  return index == NAME_INDEX_NONE ? NULL : &calibration->machines[index];
+}
+
+static struct explained *first_migration(const struct making *making,
+                                         const struct calibrated_machine *machine) {
+  return making->first[machine - making->calibration->machines];
 }
 
 /* Scales a time of the migration to the largest memory size that its VM has had. */
@@ -243,8 +248,8 @@ static void find_outlier(struct making *making, const struct calibrated_machine 
   struct explained *own[2];
   double seconds[2];
   size_t count = 0;
-  for (struct explained *one = making->items; one < making->items + making->count; one++) {
-    if (!measurement_is_timed(one->measured) || !same_name(one->measured->machine, machine->name))
+  for (struct explained *one = first_migration(making, machine); one != NULL; one = one->next) {
+    if (!measurement_is_timed(one->measured))
       continue;
     if (count == 2)
       return;
@@ -258,9 +263,10 @@ static void find_outlier(struct making *making, const struct calibrated_machine 
 /* Fits factor * t^power to the dirty memory that the counters show for different intervals. */
 static void find_dirtying(struct making *making, struct calibrated_machine *machine) {
   size_t count = 0, most = making->count;
-  for (size_t i = 0; i < making->count; i++) {
-    const struct measurement *one = making->items[i].measured;
-    for (unsigned k = 0; same_name(one->machine, machine->name) && k < one->window_count; k++)
+  for (const struct explained *item = first_migration(making, machine); item != NULL;
+       item = item->next) {
+    const struct measurement *one = item->measured;
+    for (unsigned k = 0; k < one->window_count; k++)
       if (count < most * 2 && one->windows[k].bytes > 0)
         making->points[count++] =
             (struct point){log(one->windows[k].seconds), log(one->windows[k].bytes)};
@@ -279,14 +285,11 @@ static void find_machine(struct making *making, struct calibrated_machine *machi
   double rate = making->calibration->rate;
   double *used = making->values, *dirtying = making->values + making->count;
   size_t count = 0;
-  for (size_t i = 0; i < making->count; i++)
-    machine->timed =
-        machine->timed || (measurement_is_timed(making->items[i].measured) &&
-                           same_name(making->items[i].measured->machine, machine->name));
-  for (size_t i = 0; i < making->count; i++) {
-    const struct explained *one = &making->items[i];
-    if (!same_name(one->measured->machine, machine->name) || one->is_outlier ||
-        measurement_is_timed(one->measured) != machine->timed)
+  for (const struct explained *one = first_migration(making, machine); one != NULL; one = one->next)
+    machine->timed = machine->timed || measurement_is_timed(one->measured);
+  for (const struct explained *one = first_migration(making, machine); one != NULL;
+       one = one->next) {
+    if (one->is_outlier || measurement_is_timed(one->measured) != machine->timed)
       continue;
     used[count] = one->measured->used > 0 ? one->measured->used
                                           : at_largest_size(one, machine, one->memory.used) * rate;
@@ -299,30 +302,49 @@ static void find_machine(struct making *making, struct calibrated_machine *machi
   find_dirtying(making, machine);
 }
 
-/* Lists the VMs, with their memory sizes from any of the files. */
-static bool list_machines(const struct measurements *measurements, struct making *making) {
+/* Lists the VMs in the order of their first migrations, and links the migrations of each. */
+static bool list_machines(struct making *making) {
   struct calibration *calibration = making->calibration;
+  struct name_index *names = &calibration->machine_names;
+  *names = (struct name_index){.equal = same_name};
   calibration->machines = calloc(making->count + 1, sizeof *calibration->machines);
-  for (size_t i = 0; calibration->machines != NULL && i < making->count; i++) {
+  if (calibration->machines == NULL)
+    return false;
+  for (size_t i = 0; i < making->count; i++) {
     const char *name = making->items[i].measured->machine;
     if (calibration_machine(calibration, name) != NULL)
       continue;
-    struct calibrated_machine *machine = &calibration->machines[calibration->machine_count++];
+    struct calibrated_machine *machine = &calibration->machines[calibration->machine_count];
     machine->memory = UNKNOWN;
     snprintf(machine->name, sizeof machine->name, "%s", name);
-    for (size_t k = 0; k < measurements->count; k++)
-      if (measurements->items[k].memory > 0 && same_name(measurements->items[k].machine, name))
-        machine->memory = fmax(machine->memory, measurements->items[k].memory);
+    if (!name_index_add(names, machine->name, calibration->machine_count++))
+      return false;
   }
-  return calibration->machines != NULL;
+  for (size_t i = making->count; i-- > 0;) {
+    struct explained *one = &making->items[i];
+    size_t machine = name_index_find(names, one->measured->machine);
+    one->next = making->first[machine];
+    making->first[machine] = one;
+  }
+  return true;
+}
+
+/* The memory size of a VM may come from any of the files. */
+static void find_memory_sizes(const struct measurements *measurements,
+                              struct calibration *calibration) {
+  for (size_t i = 0; i < measurements->count; i++) {
+    const struct measurement *one = &measurements->items[i];
+    size_t index = name_index_find(&calibration->machine_names, one->machine);
+    if (one->memory > 0 && index != NAME_INDEX_NONE)
+      calibration->machines[index].memory = fmax(calibration->machines[index].memory, one->memory);
+  }
 }
 
 /* The seconds in which the VM's memory is usually sent once.  0 if durations do not tell that. */
 static double usual_copy_time(struct making *making, const struct calibrated_machine *machine) {
   size_t count = 0;
-  for (const struct explained *one = making->items; one < making->items + making->count; one++)
-    if (one->measured->used < 0 && measurement_is_timed(one->measured) && !one->is_outlier &&
-        same_name(one->measured->machine, machine->name))
+  for (const struct explained *one = first_migration(making, machine); one != NULL; one = one->next)
+    if (one->measured->used < 0 && measurement_is_timed(one->measured) && !one->is_outlier)
       making->values[count++] = at_largest_size(one, machine, one->memory.used);
   return median_of(making, count);
 }
@@ -392,6 +414,7 @@ bool calibration_make(const struct measurements *measurements, measurement_filte
   size_t room = measurements->count * 2 + MEASURED_WINDOWS_MAX;
   struct making making = {.calibration = calibration,
                           .items = calloc(room, sizeof *making.items),
+                          .first = calloc(room, sizeof(struct explained *)),
                           .values = calloc(room, sizeof *making.values),
                           .points = calloc(room, sizeof *making.points)};
   *calibration = (struct calibration){.setup = timings[TIMING_SETUP],
@@ -399,7 +422,8 @@ bool calibration_make(const struct measurements *measurements, measurement_filte
                                       .device_state = timings[TIMING_DEVICE_STATE],
                                       .storage_handover = timings[TIMING_STORAGE_HANDOVER],
                                       .blackout_goal = timings[TIMING_BLACKOUT_GOAL]};
-  bool good = making.items != NULL && making.values != NULL && making.points != NULL;
+  bool good = making.items != NULL && making.first != NULL && making.values != NULL &&
+              making.points != NULL;
   for (size_t i = 0; good && i < measurements->count; i++) {
     const struct measurement *one = &measurements->items[i];
     if ((measurement_is_timed(one) || one->blackout >= 0) &&
@@ -407,9 +431,12 @@ bool calibration_make(const struct measurements *measurements, measurement_filte
       making.items[making.count++].measured = one;
   }
   calibration->migrations = making.count;
-  good = good && list_machines(measurements, &making);
-  if (good && making.count > 0)
+  good = good && list_machines(&making);
+  if (good && making.count > 0) {
+    find_memory_sizes(measurements, calibration);
     make(&making);
+  }
+  free(making.first);
   free(making.items);
   free(making.values);
   free(making.points);
@@ -418,5 +445,6 @@ bool calibration_make(const struct measurements *measurements, measurement_filte
 
 void calibration_free(struct calibration *calibration) {
   free(calibration->machines);
+  name_index_free(&calibration->machine_names);
   *calibration = (struct calibration){0};
 }

@@ -2,6 +2,7 @@
 #define SIM_CALIBRATE_CALIBRATION_H
 /* Fits the simulator's settings to measured migrations.  Units are seconds and bytes. */
 #include "sim/calibrate/measurement.h"
+#include "sim/scenario/language/name_index.h"
 
 /* How the bandwidth was estimated. */
 enum rate_source {
@@ -35,6 +36,7 @@ struct calibration {
   size_t migrations;
   struct calibrated_machine *machines;
   size_t machine_count;
+  struct name_index machine_names;
   const struct calibrated_machine *fullest; /* the VM that gave RATE_FROM_MEMORY, or NULL */
   /* For a VM that was not measured: medians of the others. */
   double fill, dirty_factor, dirty_power;

@@ -25,10 +25,11 @@ static const char *const names[COUNTER_KINDS] = {
 };
 
 static size_t series_of(struct counter_samples *samples, const char *machine, const char *host) {
-  for (size_t i = 0; i < samples->count; i++)
-    if (strcmp(samples->series[i].machine, machine) == 0 &&
-        strcmp(samples->series[i].host, host) == 0)
-      return i;
+  char key[3 * MEASURED_NAME_ROOM];
+  snprintf(key, sizeof key, "%zu %s%s", strlen(machine), machine, host);
+  size_t known = name_index_find(&samples->keys, key);
+  if (known != NAME_INDEX_NONE)
+    return known;
   struct counter_series *grown =
       array_with_one_more(samples->series, samples->count, sizeof *grown);
   samples->failed = samples->failed || grown == NULL;
@@ -36,7 +37,9 @@ static size_t series_of(struct counter_samples *samples, const char *machine, co
     return 0;
   samples->series = grown;
   struct counter_series *series = &samples->series[samples->count];
-  *series = (struct counter_series){0};
+  *series = (struct counter_series){.key = text_duplicate(key)};
+  if (series->key == NULL || !name_index_add(&samples->keys, series->key, samples->count))
+    samples->failed = true;
   snprintf(series->machine, sizeof series->machine, "%s", machine);
   snprintf(series->host, sizeof series->host, "%s", host);
   return samples->count++;
@@ -108,8 +111,11 @@ void counter_samples_add(struct counter_samples *samples, struct counter counter
 }
 
 void counter_samples_free(struct counter_samples *samples) {
-  for (size_t i = 0; i < samples->count; i++)
+  for (size_t i = 0; i < samples->count; i++) {
     free(samples->series[i].items);
+    free(samples->series[i].key);
+  }
+  name_index_free(&samples->keys);
   free(samples->series);
   *samples = (struct counter_samples){0};
 }

@@ -2,6 +2,7 @@
 #define SIM_CALIBRATE_COUNTER_SAMPLES_H
 /* Samples of the counters "Hyper-V VM Live Migration", and the migrations they show. */
 #include "sim/calibrate/measured_file.h"
+#include "sim/scenario/language/name_index.h"
 
 enum counter_kind {
   COUNTER_OTHER,
@@ -24,6 +25,7 @@ struct counter_sample {
 /* The samples of one VM, in file order. */
 struct counter_series {
   char machine[MEASURED_NAME_ROOM], host[MEASURED_NAME_ROOM];
+  char *key; /* both names, for the index */
   struct counter_sample *items;
   size_t count;
 };
@@ -31,7 +33,8 @@ struct counter_series {
 struct counter_samples {
   struct counter_series *series;
   size_t count;
-  bool failed; /* memory ran out */
+  struct name_index keys; /* begins as name_index_exact() */
+  bool failed;            /* see measurements_problem() */
 };
 
 struct counter {

@@ -193,7 +193,7 @@ bool measured_counters_are(const struct sheet *sheet) {
 
 bool measured_counters_read(struct measured_file *file) {
   const struct sheet *sheet = &file->sheet;
-  struct counter_samples samples = {0};
+  struct counter_samples samples = {.keys = name_index_exact()};
   bool good = is_wide(sheet)   ? read_wide(file, &samples)
               : is_long(sheet) ? read_long(file, &samples)
               : is_cim(sheet)  ? read_cim(file, &samples)
@@ -206,7 +206,8 @@ bool measured_counters_read(struct measured_file *file) {
   if (good)
     counter_samples_measure(&samples, file);
   if (good && samples.failed)
-    good = measured_file_bad(file, file->sheet.head, "out of memory");
+    good =
+        measured_file_bad(file, file->sheet.head, "%s", measurements_problem(file->measurements));
   counter_samples_free(&samples);
   return good;
 }

@@ -73,8 +73,9 @@ bool measured_events_read(struct measured_file *file) {
   if (skipped > NOTED_ROWS_MAX)
     text_format(notes, "%s: %zu more rows were skipped\n", file->path, skipped - NOTED_ROWS_MAX);
   if (count > 0)
-    good = migration_events_measure(events, count, file->path, file->measurements) ||
-           measured_file_bad(file, file->sheet.head, "out of memory");
+    good =
+        migration_events_measure(events, count, file->path, file->measurements) ||
+        measured_file_bad(file, file->sheet.head, "%s", measurements_problem(file->measurements));
   else if (skipped > 0) /* sets the error to that of the first row */
     (void)take_event(file, first_skipped, &events[0]);
   else

@@ -106,7 +106,8 @@ bool measured_file_read(const char *path, struct measurements *measurements, cha
   size_t before = measurements->count;
   bool good =
       (inventory_is(path) ? measured_inventory_read : read_table)(path, measurements, error, room);
-  if (good)
-    measurements_check(measurements, before);
-  return good;
+  if (!good || measurements_check(measurements, before))
+    return good;
+  (void)snprintf(error, room, "%s: out of memory", path);
+  return false;
 }

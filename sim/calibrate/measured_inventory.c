@@ -1,6 +1,7 @@
 /* Reads the live migration events of the collector's inventory, and the memory of their VMs. */
 #include "sim/calibrate/measured_file.h"
 #include "sim/calibrate/migration_events.h"
+#include "sim/scenario/language/name_index.h"
 #include "sim/tables/file_text.h"
 #include "sim/tables/inventory_file.h"
 #include "sim/tables/sheet_value.h"
@@ -11,6 +12,8 @@
 /* Jansson does not keep line numbers, so each event is found again by its member "time". */
 static void go_to_next_event(const char **text, size_t *line) {
   const char *found = strstr(*text, "\"time\":");
+  if (found == NULL) /* so that the next event does not search the same text again */
+    *text += strlen(*text);
   for (; found != NULL && *text <= found; ++*text)
     *line += **text == '\n';
 }
@@ -49,19 +52,29 @@ static size_t take_events(const struct inventory *inventory, const char *path, c
   return count;
 }
 
-static void take_inventory_memory(const struct inventory *inventory, struct measurement *one) {
-  const struct inventory *vm = NULL;
-  for (size_t i = 0; (vm = inventory_item(inventory, "vms", i)) != NULL; i++) {
-    if (strcmp(inventory_text(vm, "name"), one->machine) != 0)
-      continue;
-    double assigned = (double)inventory_number(vm, "memoryAssigned");
-    double memory = assigned > 0 ? assigned : (double)inventory_number(vm, "memoryStartup");
-    double demand = (double)inventory_number(vm, "memoryDemand");
-    one->memory = memory > 0 ? memory : UNKNOWN;
-    if (!measurement_is_timed(one) && demand > 0 && demand < memory) /* else the duration tells */
-      one->used = demand;
-    return;
+static void take_inventory_memory(const struct inventory *vm, struct measurement *one) {
+  double assigned = (double)inventory_number(vm, "memoryAssigned");
+  double memory = assigned > 0 ? assigned : (double)inventory_number(vm, "memoryStartup");
+  double demand = (double)inventory_number(vm, "memoryDemand");
+  one->memory = memory > 0 ? memory : UNKNOWN;
+  if (!measurement_is_timed(one) && demand > 0 && demand < memory) /* else the duration tells */
+    one->used = demand;
+}
+
+/* Of VMs with the same name, the first counts.  Returns false if memory runs out. */
+static bool take_memory_sizes(const struct inventory *inventory, struct measurements *measurements,
+                              size_t from) {
+  struct name_index vms = name_index_exact();
+  bool good = true;
+  for (size_t i = inventory_count(inventory, "vms"); good && i-- > 0;)
+    good = name_index_add(&vms, inventory_text(inventory_item(inventory, "vms", i), "name"), i);
+  for (size_t i = from; good && i < measurements->count; i++) {
+    size_t vm = name_index_find(&vms, measurements->items[i].machine);
+    if (vm != NAME_INDEX_NONE)
+      take_inventory_memory(inventory_item(inventory, "vms", vm), &measurements->items[i]);
   }
+  name_index_free(&vms);
+  return good;
 }
 
 static bool measure(const struct inventory *inventory, const char *path, const char *text,
@@ -71,17 +84,16 @@ static bool measure(const struct inventory *inventory, const char *path, const c
   inventory_note_problems(inventory, path, &measurements->notes);
   size_t count =
       events == NULL ? 0 : take_events(inventory, path, text, events, &measurements->notes);
-  bool good = events != NULL && migration_events_measure(events, count, path, measurements);
+  bool good = events != NULL && migration_events_measure(events, count, path, measurements) &&
+              take_memory_sizes(inventory, measurements, before);
   free(events);
   if (!good)
-    text_format(error, "%s: out of memory", path);
+    text_format(error, "%s: %s", path, measurements_problem(measurements));
   else if (count == 0)
     text_format(&measurements->notes,
                 "%s: the inventory has no live migration events; the collector's -Days sets how "
                 "far back it reads\n",
                 path);
-  for (size_t i = before; i < measurements->count; i++)
-    take_inventory_memory(inventory, &measurements->items[i]);
   return good;
 }
 

@@ -177,7 +177,7 @@ static bool take_row(struct measured_file *file, const struct list_column column
   struct measurement *one =
       measurements_add(file->measurements, file->path, sheet->rows[row].line, name);
   if (one == NULL)
-    return measured_file_bad(file, row, "out of memory");
+    return measured_file_bad(file, row, "%s", measurements_problem(file->measurements));
   if (!take_memory(file, row, columns[LIST_MEMORY], &one->memory) ||
       !measured_time(file, row, columns[LIST_STARTED].column, &started) ||
       !take_duration(file, row, columns[LIST_TOTAL], &one->total) ||

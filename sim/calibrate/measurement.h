@@ -3,6 +3,9 @@
 /* Measured live migrations, independent of the file format.  Units are seconds and bytes. */
 #include "sim/text/text.h"
 
+/* In all files together.  Each takes more than 1 KB, and is simulated once. */
+enum { MEASUREMENTS_MAX = 100000 };
+
 enum { MEASURED_NAME_ROOM = 256, MEASURED_WINDOWS_MAX = 32 };
 
 /* A duration, size or rate that was not measured. */
@@ -24,7 +27,6 @@ struct measurement {
    * dirtied per interval. */
   double rate, used;
   bool compressed; /* most of its memory went through the compressor */
-  bool is_skipped; /* only within measurements_check() */
   unsigned window_count;
   struct dirty_window {
     double seconds, bytes;
@@ -41,16 +43,24 @@ struct measurements {
   long zone;             /* that file's offset to UTC, in minutes */
 };
 
-/* Adds a measurement whose values are UNKNOWN.  Returns NULL if memory runs out. */
+/* Adds a measurement whose values are UNKNOWN.  Returns NULL at the limit, or if memory runs out.
+ */
 struct measurement *measurements_add(struct measurements *measurements, const char *file,
                                      size_t line, const char *machine);
+
+/* The error message after measurements_add() or an allocation has failed. */
+const char *measurements_problem(const struct measurements *measurements);
 
 /* Whether the migration's duration is known, and not only its blackout. */
 bool measurement_is_timed(const struct measurement *one);
 
 /* Removes inconsistent or incomplete measurements with a note, and computes the bandwidth
- * shares.  Call it after each file, because times are comparable only within a file. */
-void measurements_check(struct measurements *measurements, size_t from);
+ * shares.  Call it after each file, because times are comparable only within a file.  Returns false
+ * if memory runs out. */
+bool measurements_check(struct measurements *measurements, size_t from);
+
+/* Orders two measurements by VM and values, for qsort(). */
+int measurement_compare(const void *left, const void *right);
 
 /* Sorts them by VM and values, so that no result depends on the order of rows and files. */
 void measurements_sort(struct measurements *measurements);
