@@ -12,6 +12,7 @@
 #include "model/updating/updating_run.h"
 #include "sim/engine/cluster_timers.h"
 #include "sim/engine/disk_copies.h"
+#include "sim/engine/engine_scratch.h"
 #include "sim/engine/event_routing.h"
 #include "sim/engine/fault_overlap.h"
 #include "sim/engine/free_place.h"
@@ -54,7 +55,6 @@ static void (*const carriers[ORDER_KIND_COUNT])(struct engine *engine,
                                                 const struct order *order) = {
 #define ORDER(name, subject, carrier) [ORDER_##name] = carrier##_carry_out,
 #include "model/state/order.def"
-#include "sim/engine/engine_scratch.h"
 #undef ORDER
 };
 

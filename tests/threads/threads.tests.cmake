@@ -71,3 +71,9 @@ if(NOT has_sanitizers) # their allocators are not safe in the child of a program
   add_test(NAME fork_handlers COMMAND sh ${threads}/fork_handlers.sh ${PROJECT_BINARY_DIR} ${PROJECT_BINARY_DIR}/fork_handlers)
   set_tests_properties(fork_handlers PROPERTIES LABELS "optimised" TIMEOUT 400)
 endif()
+
+add_executable(separate_worlds ${threads}/separate_worlds.c)
+target_link_libraries(separate_worlds PRIVATE wsfcsim-requests Threads::Threads)
+only_for(program separate_worlds)
+add_test(NAME separate_worlds COMMAND separate_worlds)
+set_tests_properties(separate_worlds PROPERTIES LABELS "program" TIMEOUT 300)
