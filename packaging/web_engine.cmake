@@ -21,10 +21,10 @@ wsfcsim_sources(sources model sim/engine sim/requests sim/clusapi sim/scenario s
 list(FILTER sources EXCLUDE REGEX "/sim/text/(file_identity|numbered_backup|output_file|output_guard|shared_library|used_files|whole_file)\\.c$")
 list(FILTER sources EXCLUDE REGEX "/sim/browser/wasm/exports\\.c$")
 include(tools/build/catalog_tables.cmake)
-add_library(simulator OBJECT ${sources} ${catalog_tables} sim/backends/sim_backend.c sim/browser/growing_limits.c)
+add_library(simulator OBJECT ${sources} ${catalog_tables} sim/backends/sim_backend.c)
 
 wsfcsim_sources(sources sim/console sim/dashboard sim/labs sim/browser)
-list(FILTER sources EXCLUDE REGEX "/sim/browser/(wasm/|planner/|growing_limits)")
+list(FILTER sources EXCLUDE REGEX "/sim/browser/(wasm|planner)/")
 include(tools/build/module_tables.cmake)
 # The page grades a class with the sources of `wsfcsim lab grade`, and reads files as the planner does.
 file(GLOB grader CONFIGURE_DEPENDS tools/page_grader/*.c tools/command/lab/class_*.c)

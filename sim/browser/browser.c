@@ -1,7 +1,7 @@
 /* The cluster of the page: its setup and its frames. */
 #include "sim/browser/browser_state.h"
-#include "sim/browser/growing_limits.h"
 #include "sim/labs/lab_menus.h"
+#include "sim/requests/growing_limits.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/utf16_file.h"

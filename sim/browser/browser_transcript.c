@@ -1,6 +1,6 @@
 /* Adds lines to the transcript, takes them back, and replays them in a larger world. */
 #include "sim/browser/browser_state.h"
-#include "sim/browser/growing_limits.h"
+#include "sim/requests/growing_limits.h"
 #include "sim/requests/world_history.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/scenario_command.h"

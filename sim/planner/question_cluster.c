@@ -12,6 +12,7 @@
 #include "sim/whatif/questions/sandbox.h"
 #include "sim/whatif/questions/spaces_direct.h"
 #include "sim/whatif/questions/trouble.h"
+#include "sim/whatif/small_world.h"
 #include "sim/whatif/study_cautions.h"
 #include "sim/whatif/wording.h"
 #include <stdarg.h>
@@ -254,9 +255,11 @@ static bool build(struct question_cluster *cluster) {
   text_format(&probe, "%s\nhorizon 1h\n", text_get(&cluster->commands));
   bool ok = study_take("the question", &probe, &layout, error, sizeof error);
   layout.begins_with_tcp = cluster->is_rehearsal;
-  ok = ok &&
-       arm_world_common_checked(&layout, &cluster->world,
-                                &(struct trial_problems){.set_up = &report}, error, sizeof error);
+  if (ok && cluster->waiting.sum.vms <= SMALL_WORLD_ADDED_VMS_MAX)
+    cluster->world = small_world_build(&layout, &report);
+  if (ok && cluster->world == NULL)
+    ok = arm_world_common_checked(&layout, &cluster->world,
+                                  &(struct trial_problems){.set_up = &report}, error, sizeof error);
   if (ok && !cluster->is_inventory)
     take_imported_cautions(cluster, &layout);
   note_included_release(cluster, &layout);

@@ -1,8 +1,8 @@
 /* `wsfcsim lab grade` in engine.wasm, for clients/web/source/worker/grader.ts.  An instance grades
  * one class. */
-#include "sim/browser/growing_limits.h"
 #include "sim/browser/planner/page_files.h"
 #include "sim/browser/wasm/page_calls.h"
+#include "sim/requests/growing_limits.h"
 #include "sim/text/json_writer.h"
 #include "tools/command/lab/class_grading.h"
 #include <string.h>

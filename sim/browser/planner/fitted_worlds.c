@@ -1,5 +1,5 @@
 #include "sim/browser/planner/fitted_worlds.h"
-#include "sim/browser/growing_limits.h"
+#include "sim/requests/growing_limits.h"
 #include "sim/scenario/commands/scenario_command.h"
 
 /* The linker puts __wrap_NAME in the place of NAME, which it renames to __real_NAME. */

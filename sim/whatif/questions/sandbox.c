@@ -1,6 +1,7 @@
 #include "sim/whatif/questions/sandbox.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/whatif/arm_world.h"
+#include "sim/whatif/small_world.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -126,7 +127,8 @@ struct world *sandbox_build(const char *scenario, char error[SANDBOX_ERROR_SIZE]
   text_add(&text, scenario);
   text_add(&text, "\nhorizon 1h\n");
   (void)snprintf(error, SANDBOX_ERROR_SIZE, text.failed ? "out of memory" : "there is no host");
-  if (!text.failed && study_take("the question", &text, &study, error, SANDBOX_ERROR_SIZE))
+  if (!text.failed && study_take("the question", &text, &study, error, SANDBOX_ERROR_SIZE) &&
+      (world = small_world_build(&study, NULL)) == NULL)
     (void)arm_world_common(&study, &world, error, SANDBOX_ERROR_SIZE);
   study_free(&study);
   text_free(&text);

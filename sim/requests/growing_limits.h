@@ -1,9 +1,9 @@
-#ifndef SIM_BROWSER_GROWING_LIMITS_H
-#define SIM_BROWSER_GROWING_LIMITS_H
-/* With the limits of Windows a world reserves over 200 MB, and the page keeps four.  A browser may
- * have to commit all of that.  So the page starts with small limits, and repeats its transcript
- * with larger ones long before they could refuse anything.  Limits have no other effect on a run.
- */
+#ifndef SIM_REQUESTS_GROWING_LIMITS_H
+#define SIM_REQUESTS_GROWING_LIMITS_H
+/* With the limits of Windows a world reserves 147 MB.  The lab page keeps four, and a browser may
+ * have to commit all of that; a question of `whatif` keeps eight.  So they start with small limits,
+ * and repeat their commands with larger ones long before the limits could refuse anything.  Limits
+ * have no other effect on a run. */
 #include "sim/requests/world.h"
 
 struct cluster_limits growing_limits_first(void);

@@ -1,4 +1,4 @@
-#include "sim/browser/growing_limits.h"
+#include "sim/requests/growing_limits.h"
 #include "model/hardware/hardware_reserve.h"
 
 /* A limit is multiplied by `factor` when more than so many eighths of it are used. */
