@@ -152,10 +152,11 @@ bool estate_read(struct estate *estate, const char *const *paths, size_t count,
   struct planner_files files = {.meanings = &options->columns, .kinds = &options->tables};
   bool ok = true;
   *estate = (struct estate){.options = options};
-  if (!options->place && !options->vms_only && inventory_is_among(paths, count))
+  bool copies_inventory = !options->place && !options->vms_only;
+  if (copies_inventory && inventory_is_among(paths, count))
     return inventory_import(estate, paths, count);
   for (size_t i = 0; ok && i < count; i++)
-    ok = inventory_is(paths[i])
+    ok = !copies_inventory && inventory_is(paths[i])
              ? inventory_tables_open(&files, paths[i], estate)
              : planner_files_open(&files, paths[i], &estate->notes, &estate->error);
   estate->files = files.items;

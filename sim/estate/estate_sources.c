@@ -3,6 +3,9 @@
 #include "sim/estate/given_meanings.h"
 #include <string.h>
 
+/* Of a table that is read.  It may list many clusters, or each disk of a VM. */
+enum { ESTATE_ROWS_MAX = 200000 };
+
 static const char *const rows_are[] = {"VM", "host", "group"};
 
 /* --- notes --- */
@@ -134,6 +137,16 @@ static bool find_units(struct estate *estate, struct estate_source *source) {
   return ok;
 }
 
+static bool refuse_long_table(struct estate *estate, const struct planner_file *file) {
+  struct text problem = {0};
+  planner_file_place(file, ESTATE_ROWS_MAX, &problem);
+  text_format(&problem, ": expected at most 200,000 rows in a list; a cluster has at most %d VMs",
+              VMS_MAX);
+  estate_blame(estate, file, text_get(&problem));
+  text_free(&problem);
+  return false;
+}
+
 bool estate_understand_files(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
   bool ok = estate_find_kinds(reading);
@@ -144,6 +157,8 @@ bool estate_understand_files(struct estate_reading *reading) {
     struct estate_source *source = &reading->sources[i];
     if (source->use != TABLE_READ)
       continue;
+    if (source->file->row_count > ESTATE_ROWS_MAX)
+      return refuse_long_table(estate, source->file);
     if (!estate_find_rivals(source))
       return estate_fail(estate, "out of memory");
     estate->files[i].element = rows_are[source->columns.rows];

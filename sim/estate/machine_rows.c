@@ -178,8 +178,8 @@ static void join_machine(struct listed_machine *listed, const struct listed_mach
   listed->counts_sockets = listed->counts_sockets || read->counts_sockets;
 }
 
-/* Returns false if memory runs out. */
-static bool take_machine_row(const struct estate_row *row) {
+/* Sets `is_full` if the row has one VM too many.  Returns false if memory runs out. */
+static bool take_machine_row(const struct estate_row *row, bool *is_full) {
   struct estate_reading *reading = row->reading;
   struct listed_machine *read = &reading->machines[reading->machine_count], *last = NULL;
   char name[PLANNER_VALUE_ROOM];
@@ -206,7 +206,8 @@ static bool take_machine_row(const struct estate_row *row) {
       return true;
     }
   }
-  if (reading->machine_count == LISTED_MACHINES_MAX)
+  *is_full = reading->machine_count == LISTED_MACHINES_MAX;
+  if (*is_full)
     return !estate_wrong(row, FIELD_NONE, "a cluster has at most %d VMs", VMS_MAX);
   if (last == NULL)
     return name_index_add(&reading->machine_names, read->name, reading->machine_count++);
@@ -245,10 +246,11 @@ bool machine_rows_read(struct estate_reading *reading) {
   size_t rows = estate_count_rows(reading, ROWS_MACHINES);
   struct listed_machine *machines =
       calloc((rows < LISTED_MACHINES_MAX ? rows : LISTED_MACHINES_MAX) + 1, sizeof *machines);
-  bool ok = machines != NULL;
+  bool ok = machines != NULL, is_full = false;
   reading->machines = machines;
-  for (struct estate_row row = {.reading = reading}; ok && estate_next_row(&row, ROWS_MACHINES);)
-    ok = take_machine_row(&row);
+  for (struct estate_row row = {.reading = reading};
+       ok && !is_full && estate_next_row(&row, ROWS_MACHINES);)
+    ok = take_machine_row(&row, &is_full);
   for (size_t i = 0; ok && i < reading->machine_count; i++) {
     machines[i].disk = larger_disk(machines[i].disk, machines[i].disk_in_table);
     for (size_t k = machines[i].namesake; k != NAME_INDEX_NONE; k = machines[k].namesake)

@@ -1,5 +1,7 @@
 #include "sim/estate/planner_json.h"
+#include "sim/tables/sheet_limits.h"
 #include "sim/text/json_error.h"
+#include "sim/text/json_limits.h"
 #include <assert.h>
 
 #ifdef WSFCSIM_JANSSON
@@ -96,6 +98,11 @@ static bool find_columns(struct planner_file *file, struct text *error) {
         return false;
       }
     }
+    const char *problem = sheet_limits_problem(file->row_count, json_object_size(content->places));
+    if (problem != NULL) {
+      text_format(error, "%s: %s", file->path, problem);
+      return false;
+    }
   }
   file->column_count = json_object_size(content->places);
   content->columns = calloc(file->column_count + 1, sizeof *content->columns);
@@ -118,6 +125,10 @@ bool planner_json_parse(const char *path, const char *bytes, size_t size, struct
       .path = path, .format = &json_format, .content = content, .decimal_point = true};
   if (content == NULL) {
     text_format(error, "%s: out of memory", path);
+    return false;
+  }
+  if (!json_limits_admit_file(path, bytes, size, error)) {
+    planner_file_close(file);
     return false;
   }
   content->places = json_object();

@@ -10,7 +10,8 @@ enum { UNKNOWN_SHEET_ROWS_MAX = 1000 };
 
 struct content {
   struct sheet sheet;
-  struct text path; /* of a workbook's sheet: "rvtools.xlsx[vInfo]" */
+  struct text path;   /* of a workbook's sheet: "rvtools.xlsx[vInfo]" */
+  size_t index, rows; /* of a workbook's sheet: its number, and how many rows are to be read */
 };
 
 static const struct sheet *sheet_of(const struct planner_file *file) {
@@ -130,17 +131,25 @@ static bool name_sheet(const struct opening *opening, size_t index, struct plann
   return !content->path.failed;
 }
 
-/* Looks at the first rows before it reads all, because other sheets can be very large. */
-static bool read_sheet(const struct opening *opening, size_t index, bool is_wanted,
-                       struct planner_file *file) {
-  struct sheet *sheet = &((struct content *)file->content)->sheet;
-  if (!workbook_read_sheet(opening->workbook, index, TITLE_ROWS_MAX + 1, sheet))
+/* Decides by the first rows whether to read all, because other sheets can be very large. */
+static bool preview_sheet(const struct opening *opening, size_t index, bool is_wanted,
+                          struct planner_file *file) {
+  struct content *content = file->content;
+  if (!workbook_read_sheet(opening->workbook, index, TITLE_ROWS_MAX + 1, &content->sheet))
     return false;
-  if (sheet->row_count == 0)
+  if (content->sheet.row_count == 0)
     return true;
-  size_t rows = find_header(file) || is_wanted ? SIZE_MAX : UNKNOWN_SHEET_ROWS_MAX;
-  sheet_free(sheet);
-  if (!workbook_read_sheet(opening->workbook, index, rows, sheet))
+  content->index = index;
+  content->rows = find_header(file) || is_wanted ? SIZE_MAX : UNKNOWN_SHEET_ROWS_MAX;
+  return content->rows != SIZE_MAX || workbook_expect_sheet(opening->workbook, index);
+}
+
+static bool read_sheet(const struct opening *opening, struct planner_file *file) {
+  struct content *content = file->content;
+  if (file->ignored != NULL)
+    return true;
+  sheet_free(&content->sheet);
+  if (!workbook_read_sheet(opening->workbook, content->index, content->rows, &content->sheet))
     return false;
   take_header_and_title(file);
   return true;
@@ -155,7 +164,7 @@ static bool take_sheet(const struct opening *opening, size_t index, bool rvtools
   if (ok && rvtools && !is_wanted && is_detail_of_rvtools(opening->workbook, index))
     file.ignored = "of RVTools' own sheets, only vInfo and vHost are read";
   else if (ok)
-    ok = read_sheet(opening, index, is_wanted, &file);
+    ok = preview_sheet(opening, index, is_wanted, &file);
   if (ok && (file.ignored != NULL || file.column_count > 0))
     return planner_files_add(opening->files, &file, opening->error);
   planner_file_close(&file);
@@ -171,6 +180,8 @@ bool planner_workbook_open(const char *path, const struct table_file *table,
   bool ok = opening.workbook != NULL, rvtools = ok && is_from_rvtools(opening.workbook);
   for (size_t i = 0; ok && workbook_sheet_name(opening.workbook, i) != NULL; i++)
     ok = take_sheet(&opening, i, rvtools);
+  for (size_t i = before; ok && i < files->count; i++)
+    ok = read_sheet(&opening, &files->items[i]);
   if (!ok && error->used == 0)
     text_add(error, problem);
   else if (ok && files->count == before)

@@ -2,6 +2,7 @@
 #include "model/state/object_name.h"
 #include "sim/server/server_link.h"
 #include "sim/text/json_error.h"
+#include "sim/text/json_limits.h"
 #include <jansson.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -160,6 +161,11 @@ static void read_members(struct http_request *request, json_t *object) {
 
 void http_request_read_body(struct http_request *request, const struct text *body) {
   json_error_t error;
+  const char *problem = json_limits_problem_of_message(text_get(body), body->used);
+  if (problem != NULL) {
+    http_request_refuse(request, 400, "%s", problem);
+    return;
+  }
   json_error_reset();
   json_t *object = json_loadb(text_get(body), body->used, JSON_REJECT_DUPLICATES, &error);
   if (object == NULL && json_error_is_memory(error.text))

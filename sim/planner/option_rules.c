@@ -1,6 +1,7 @@
 /* Checks each option against the question and the kind of input, so that none is dropped silently.
  */
 #include "sim/planner/planning_question.h"
+#include "sim/text/file_identity.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -40,7 +41,8 @@ bool short_question_is_scenario(const char *path) {
 static bool is_database(const char *path) {
   static const char magic[16] = "SQLite format 3";
   char begins[sizeof magic] = "";
-  FILE *file = fopen(path, "rb");
+  bool is_regular = file_identify(path).type == FILE_IS_REGULAR; /* a pipe can be read only once */
+  FILE *file = is_regular ? fopen(path, "rb") : NULL;
   size_t size = file == NULL ? 0 : fread(begins, 1, sizeof begins, file);
   if (file != NULL)
     (void)fclose(file);

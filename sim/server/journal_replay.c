@@ -4,6 +4,7 @@
 #include "sim/server/hex.h"
 #include "sim/server/server_state.h"
 #include "sim/text/json_error.h"
+#include "sim/text/json_limits.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -188,6 +189,9 @@ bool journal_replay_line(struct journal_replay *replay, const char *line, size_t
   json_error_t error;
   struct journal_entry entry = {0};
   struct text bytes = {0};
+  const char *problem = json_limits_problem_of_message(line, size);
+  if (problem != NULL)
+    return fail(replay, problem);
   json_error_reset();
   json_t *object = json_loadb(line, size, 0, &error);
   bool ok = false;

@@ -11,10 +11,22 @@ static bool lacks_mark(const char *text, size_t size) {
   return size >= 4 && size % 2 == 0 && text[0] != '\0' && text[1] == '\0' && text[3] == '\0';
 }
 
+/* Whether eight bytes are ASCII characters other than NUL. */
+static bool are_plain(const char *bytes) {
+  const uint64_t ones = UINT64_C(0x0101010101010101);
+  uint64_t word = 0;
+  memcpy(&word, bytes, sizeof word);
+  return ((word | (word - ones)) & 0x80 * ones) == 0;
+}
+
 /* The first byte that is not UTF-8, or the end. */
 static size_t good_until(const char *text, size_t length) {
   size_t i = 0;
   while (i < length) {
+    if (length - i >= sizeof(uint64_t) && are_plain(text + i)) {
+      i += sizeof(uint64_t);
+      continue;
+    }
     uint8_t c = (uint8_t)text[i];
     size_t more = c < 0x80 ? 0 : c >= 0xC2 && c < 0xE0 ? 1 : c >= 0xE0 && c < 0xF0 ? 2 : 3;
     if (c == 0 || (c >= 0x80 && c < 0xC2) || c > 0xF4 || i + more >= length)
@@ -83,17 +95,18 @@ static char *from_windows_1252(char *text, size_t *length) {
       0x20AC, 0xFFFD, 0x201A, 0x0192, 0x201E, 0x2026, 0x2020, 0x2021, 0x02C6, 0x2030, 0x0160,
       0x2039, 0x0152, 0xFFFD, 0x017D, 0xFFFD, 0xFFFD, 0x2018, 0x2019, 0x201C, 0x201D, 0x2022,
       0x2013, 0x2014, 0x02DC, 0x2122, 0x0161, 0x203A, 0x0153, 0xFFFD, 0x017E, 0x0178};
-  size_t size = 2 + 2 * *length;
-  uint8_t *wide = malloc(size);
-  for (size_t i = 0; wide != NULL && i <= *length; i++) {
-    unsigned c = i == 0 ? 0xFEFF : (uint8_t)text[i - 1];
-    if (c >= 0x80 && c < 0xA0)
-      c = from_0x80[c - 0x80];
-    wide[2 * i] = (uint8_t)(c & 0xFF);
-    wide[2 * i + 1] = (uint8_t)(c >> 8);
+  size_t size = *length, room = size + 1, used = 0;
+  for (size_t i = 0; i < size; i++)
+    room += (uint8_t)text[i] >= 0x80 ? 2 : 0;
+  char *result = malloc(room);
+  for (size_t i = 0; result != NULL && i < size; i++) {
+    unsigned c = (uint8_t)text[i];
+    if (c < 0x80)
+      result[used++] = text[i];
+    else
+      used += utf8_put(result + used, c < 0xA0 ? from_0x80[c - 0x80] : c);
   }
-  char *result = wide == NULL ? NULL : utf16_file_text((const char *)wide, size, length);
-  free(wide);
+  *length = used;
   free(text);
   return result;
 }

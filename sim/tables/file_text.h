@@ -4,7 +4,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-enum { FILE_TEXT_BYTES_MAX = 1 << 30 };
+/* Windows PowerShell indents JSON so deeply that the largest cluster can take more than 100 MB. */
+enum { FILE_TEXT_BYTES_MAX = 256 << 20 };
 
 /* Returns the text in UTF-8 with a NUL after it; the caller frees it.  On failure, returns NULL and
  * sets `error`. */

@@ -2,19 +2,39 @@
 #include "model/state/object_name.h"
 #include "sim/tables/file_text.h"
 #include "sim/text/file_identity.h"
+#include "sim/text/input_file.h"
 #include "sim/text/json_error.h"
+#include "sim/text/json_limits.h"
 #include <stdlib.h>
 #include <string.h>
 
 #define FORMAT "wsfcsim-inventory"
 
-enum { PROBLEM_ROOM = 600 };
+enum { PROBLEM_ROOM = 600, START_ROOM = 512 };
+
+/* Reads the first bytes of a file, without the zeros of UTF-16. */
+static void read_start(const char *path, char start[START_ROOM]) {
+  FILE *stream = input_file_open(path);
+  size_t size = stream == NULL ? 0 : fread(start, 1, START_ROOM - 1, stream), kept = 0;
+  if (stream != NULL)
+    (void)fclose(stream);
+  for (size_t i = 0; i < size; i++)
+    if (start[i] != '\0')
+      start[kept++] = start[i];
+  start[kept] = '\0';
+}
 
 bool inventory_is(const char *path) {
-  char problem[PROBLEM_ROOM];
+  char problem[PROBLEM_ROOM], start[START_ROOM];
   size_t size = 0;
   if (file_identify(path).type != FILE_IS_REGULAR) /* a pipe can be read only once */
     return false;
+  read_start(path, start); /* it usually decides, and a large file is then read only once */
+  char first = start[strspn(start, "\xEF\xBB\xBF\xFE\xFF \t\r\n")];
+  if (first != '{' && first != '\0')
+    return false;
+  if (first == '{' && strstr(start, "\"" FORMAT "\"") != NULL)
+    return true;
   char *text = file_text_read(path, &size, problem, sizeof problem);
   bool is = text != NULL && text[strspn(text, " \t\r\n")] == '{' &&
             strstr(text, "\"" FORMAT "\"") != NULL;
@@ -263,6 +283,8 @@ bool inventory_sort(struct inventory *file, const char *path, struct text *error
 struct inventory *inventory_parse(const char *path, const char *bytes, size_t size,
                                   struct text *error) {
   json_error_t wrong;
+  if (!json_limits_admit_file(path, bytes, size, error))
+    return NULL;
   json_error_reset();
   struct inventory *file = (struct inventory *)json_loadb(bytes, size, 0, &wrong);
   if (file == NULL && json_error_is_memory(wrong.text))

@@ -23,6 +23,12 @@ const char *workbook_sheet_name(const struct workbook *workbook, size_t index) {
   return NULL;
 }
 
+bool workbook_expect_sheet(struct workbook *workbook, size_t index) {
+  (void)workbook;
+  (void)index;
+  return false;
+}
+
 bool workbook_read_sheet(struct workbook *workbook, size_t index, size_t rows,
                          struct sheet *sheet) {
   (void)workbook;

@@ -1,10 +1,11 @@
 #include "sim/tables/sheet.h"
 #include "sim/tables/sheet_builder.h"
+#include "sim/tables/sheet_limits.h"
 #include <csv.h>
 #include <stdio.h>
 #include <string.h>
 
-enum { LINES_LOOKED_AT = 40 };
+enum { LINES_LOOKED_AT = 40, BYTES_LOOKED_AT = 4 << 20 };
 
 struct reading {
   struct sheet_builder builder;
@@ -46,6 +47,7 @@ static char separator_of(const char *text, size_t length) {
   static const char separators[] = {',', ';', '\t'};
   size_t lines[3] = {0}, line = 0, best = 0;
   bool seen[3] = {false}, quoted = false;
+  length = length < BYTES_LOOKED_AT ? length : BYTES_LOOKED_AT;
   for (size_t i = 0; i <= length && line < LINES_LOOKED_AT; i++) {
     char c = '\n';
     if (i < length && text[i] != '\r')
@@ -69,8 +71,10 @@ static char separator_of(const char *text, size_t length) {
 static size_t look_at_beginning(const char *text, size_t length, struct reading *reading) {
   size_t skipped = 0;
   for (;;) {
-    size_t line = line_length(text + skipped, length - skipped);
     const char *start = text + skipped;
+    if (skipped == length || (*start != 's' && *start != '#'))
+      break;
+    size_t line = line_length(start, length - skipped);
     if (line >= 5 && strncmp(start, "sep=", 4) == 0 && strchr(",;\t|", start[4]) != NULL)
       reading->builder.sheet->separator = start[4];
     else if (line < 5 || strncmp(start, "#TYPE", 5) != 0)
@@ -117,8 +121,13 @@ bool sheet_parse(const char *path, const char *text, size_t length, struct sheet
                  char *error, size_t room) {
   struct reading reading = {.builder = {.sheet = sheet}, .line = 1};
   *sheet = (struct sheet){0};
-  size_t skipped = look_at_beginning(text, length, &reading);
-  bool good = parse(path, text + skipped, length - skipped, &reading, error, room);
+  size_t skipped = look_at_beginning(text, length, &reading), line = 0;
+  const char *problem =
+      sheet_limits_problem_of_csv(text + skipped, length - skipped, sheet->separator, &line);
+  if (problem != NULL)
+    snprintf(error, room, "%s:%zu: %s", path, reading.line + line, problem);
+  bool good =
+      problem == NULL && parse(path, text + skipped, length - skipped, &reading, error, room);
   if (good && sheet->row_count == 0) {
     snprintf(error, room, "%s: the file is empty", path);
     good = false;

@@ -53,7 +53,8 @@ void sheet_builder_end_row(struct sheet_builder *builder, size_t line) {
         grown(builder, sheet->rows, &builder->row_room, sheet->row_count + 1, sizeof *sheet->rows);
     if (!builder->failed)
       sheet->rows[sheet->row_count++] = builder->row;
-  } else {
+  } else if (builder->row.count > 0) {
+    builder->text_used = sheet->cell[builder->row.first];
     builder->cell_count = builder->row.first;
   }
   builder->row = (struct sheet_row){.first = builder->cell_count};

@@ -74,7 +74,8 @@ bool table_file_read(const char *path, struct table_file *file, char *error, siz
 static bool read_first_sheet(const char *path, const struct table_file *file, struct sheet *sheet,
                              char *error, size_t room) {
   struct workbook *workbook = workbook_open(path, file->bytes, file->size, error, room);
-  bool good = workbook != NULL && workbook_read_sheet(workbook, 0, SIZE_MAX, sheet);
+  bool good = workbook != NULL && workbook_expect_sheet(workbook, 0) &&
+              workbook_read_sheet(workbook, 0, SIZE_MAX, sheet);
   workbook_close(workbook);
   if (!good || sheet->row_count > 0)
     return good;

@@ -15,6 +15,10 @@ void workbook_close(struct workbook *workbook);
 /* NULL after the last sheet. */
 const char *workbook_sheet_name(const struct workbook *workbook, size_t index);
 
+/* Announces that a sheet will be read whole.  Call it for all such sheets first, so that a workbook
+ * past a limit is refused without the seconds that parsing takes. */
+bool workbook_expect_sheet(struct workbook *workbook, size_t index);
+
 /* Reads up to `rows` rows that are not empty.  The sheet may have none. */
 bool workbook_read_sheet(struct workbook *workbook, size_t index, size_t rows, struct sheet *sheet);
 

@@ -24,8 +24,12 @@ char *utf16_file_text(const char *bytes, size_t size, size_t *length) {
   assert(utf16_file_is(bytes, size));
   size_t low = p[0] == 0xFF ? 0 : 1; /* where a unit's low byte stands */
   char *text = malloc(size * 3 / 2 + 4);
-  *length = 0;
+  size_t used = 0;
   for (size_t i = 2; text != NULL && i + 1 < size; i += 2) {
+    if (p[i + 1 - low] == 0 && p[i + low] < 0x80) { /* most are */
+      text[used++] = (char)p[i + low];
+      continue;
+    }
     uint32_t c = p[i + low] | (uint32_t)p[i + 1 - low] << 8, next = 0;
     if (i + 3 < size)
       next = p[i + 2 + low] | (uint32_t)p[i + 3 - low] << 8;
@@ -36,9 +40,10 @@ char *utf16_file_text(const char *bytes, size_t size, size_t *length) {
     } else if (c >= HIGH_SURROGATE && c < SURROGATES_END) {
       c = 0xFFFD;
     }
-    *length += utf8_put(text + *length, c);
+    used += utf8_put(text + used, c);
   }
   if (text != NULL)
-    text[*length] = '\0';
+    text[used] = '\0';
+  *length = used;
   return text;
 }

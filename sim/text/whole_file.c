@@ -8,13 +8,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Doubles the buffer. On failure or at the limit, frees it and returns NULL. */
-static char *grow(char *bytes, size_t *room, size_t most) {
-  char *grown = *room < most ? realloc(bytes, *room * 2) : NULL;
-  *room *= 2;
-  if (grown == NULL)
-    free(bytes);
-  return grown;
+/* Reads until the end of the stream, or until `size` is above `most`.  Returns NULL if memory runs
+ * out. */
+static char *read_stream(FILE *stream, size_t expected, size_t most, size_t *size) {
+  char *bytes = NULL;
+  for (size_t room = expected + 1;; room = room > most / 2 ? most + 1 : 2 * room) {
+    char *grown = realloc(bytes, room);
+    if (grown == NULL) {
+      free(bytes);
+      return NULL;
+    }
+    bytes = grown;
+    *size += fread(bytes + *size, 1, room - *size, stream);
+    if (*size < room || *size > most)
+      return bytes;
+  }
 }
 
 char *whole_file_read(const char *path, size_t most, size_t *size,
@@ -35,23 +43,17 @@ char *whole_file_inspect(const char *path, size_t most, size_t *size,
     (void)snprintf(problem, WHOLE_FILE_PROBLEM_ROOM, "%s", strerror(errno));
     return NULL;
   }
-  size_t room = 1 << 16, got = 1;
   struct file_identity file = file_identify(path);
   uint64_t known = file.type == FILE_IS_REGULAR ? file.size : 0;
-  while (room <= known && room < most)
-    room *= 2;
-  char *bytes = room > known ? malloc(room) : NULL; /* a file that is too large is not read */
-  while (bytes != NULL && got > 0) {
-    got = fread(bytes + *size, 1, room - *size, stream);
-    *size += got;
-    if (*size == room)
-      bytes = grow(bytes, &room, most);
-  }
-  if (bytes == NULL) {
+  char *bytes = known > most ? NULL : read_stream(stream, (size_t)known, most, size);
+  bool is_whole = bytes != NULL && *size <= most && !ferror(stream);
+  if (known > most || *size > most)
     (void)snprintf(problem, WHOLE_FILE_PROBLEM_ROOM,
-                   "the file is larger than %zu MiB, or out of memory", most >> 20);
-  } else if (ferror(stream)) {
-    (void)snprintf(problem, WHOLE_FILE_PROBLEM_ROOM, "%s", strerror(errno));
+                   "the file is larger than %zu MiB, which is the limit", most >> 20);
+  else if (!is_whole)
+    (void)snprintf(problem, WHOLE_FILE_PROBLEM_ROOM, "%s",
+                   bytes == NULL ? "out of memory" : strerror(errno));
+  if (!is_whole) {
     free(bytes);
     bytes = NULL;
   }

@@ -343,10 +343,26 @@ static bool share_trials(struct reader *reader) {
   return true;
 }
 
+/* Counts the arms before they are added, because add_arm() compares each name with all others. */
+static bool has_few_enough_arms(struct reader *reader) {
+  enum { STUDY_ARMS_MAX = 50000 };
+  const struct scenario_file *file = &reader->study->file;
+  struct words words;
+  size_t arms = 0;
+  for (size_t i = 0; file->count > STUDY_ARMS_MAX && i < file->count; i++) {
+    reader->command = &file->commands[i];
+    if (words_begin(reader->command->text, "arm", &words) && ++arms > STUDY_ARMS_MAX)
+      return bad(reader, "expected at most 50,000 arms");
+  }
+  return true;
+}
+
 /* Divides the parsed file into settings, arms and trials. */
 static bool read_commands(struct study *study, bool is_copy, char *error, size_t room) {
   struct reader reader = {
       .study = study, .part = &study->common, .is_copy = is_copy, .error = error, .room = room};
+  if (!has_few_enough_arms(&reader))
+    return false;
   for (size_t i = 0; i < study->file.count; i++) {
     reader.command = &study->file.commands[i];
     if (!read_command(&reader, i))

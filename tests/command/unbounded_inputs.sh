@@ -26,6 +26,10 @@ expect 0 ' 20000 commands' "$wsfcsim" run most.scn
 yes 'include large.scn' | head -n 17 >often.scn
 expect 2 '^(wsfcsim: )?often.scn:17: expected at most 256 MiB' "$wsfcsim" run often.scn
 
+# --- a pipe is read only once ---
+piped() { printf 'VM,Host,MemoryGB\na,H1,4\nb,H2,4\n' | "$wsfcsim" whatif /dev/stdin --host-memory 64GiB --lose each; }
+expect 0 '2 hosts and 2 running VMs' piped
+
 # --- a damaged database ---
 "$wsfcsim" run "$root/scenarios/start-here/live-migration.scn" --db lab.db >/dev/null
 head -c 20000 lab.db >cut.db

@@ -93,6 +93,8 @@ foreach(slice 0:full 100:release)
   part(whatif/arrangements-${first} ${lowest} COST 60 PACKAGES test NEEDS build/release RUN sh tests/serve/with_python.sh ${root}/build/arrangements-${first}
     python3 ${root}/tests/planner/arrangements.py ${quick}/wsfcsim ${first} 100)
 endforeach()
+part(limits/large-inputs release COST 120 PACKAGES test NEEDS build/release RUN sh tests/serve/with_python.sh ${root}/build/large-inputs
+  python3 ${root}/tests/command/input_limits.py ${quick}/wsfcsim ${root} large)
 set(gaps_of_scripts ${for_pester} RUN sh tests/gaps/scripts.sh ${quick} ${root} ${powershell})
 part(gaps/scripts full COST 90 ${gaps_of_scripts} ${root}/build/gaps)
 part(gaps/scripts-alone release COST 500 ${gaps_of_scripts} ${root}/build/gaps-alone alone)

@@ -82,21 +82,31 @@ static bool add_command(struct scenario_file *file, size_t *room) {
   return true;
 }
 
-bool scenario_file_parse(const char *path, const char *bytes, size_t size,
-                         struct scenario_file *file, char *error, size_t room) {
+/* With those of included files.  A short line takes 30 times its size in memory. */
+enum { SCENARIO_LINES_MAX = 4000000 };
+
+/* `lines` counts those of all files of the scenario. */
+static bool parse_commands(const char *path, const char *bytes, size_t size, size_t *lines,
+                           struct scenario_file *file, char *error, size_t room) {
   assert(path != NULL && file != NULL);
   size_t at = 0, line_number = 0, commands = 0;
   struct line line;
   struct words words;
+  *file = (struct scenario_file){0};
   if (utf16_file_is(bytes, size)) {
     char *text = utf16_file_text(bytes, size, &size);
-    bool ok = text != NULL && scenario_file_parse(path, text, size, file, error, room);
+    bool ok = text != NULL && parse_commands(path, text, size, lines, file, error, room);
     free(text);
     return ok || (text == NULL && wrong(error, room, path, 0, "out of memory"));
   }
-  *file = (struct scenario_file){.bytes = malloc(size + 1), .size = size, .digest = DIGEST_START};
-  /* A command has at least two bytes, and grows by one: two NULs take the place of its line end. */
-  file->pieces = malloc(size + size / 2 + 16);
+  size_t own_lines = 0;
+  for (line.end = 0; next_line(bytes, size, line.end, &line); own_lines++)
+    if (++*lines > SCENARIO_LINES_MAX)
+      return wrong(error, room, path, own_lines + 1,
+                   "expected at most 4,000,000 lines in a scenario and its included files");
+  *file = (struct scenario_file){.bytes = malloc(size + 1), .size = size};
+  /* A command grows by one byte: two NULs take the place of its line end. */
+  file->pieces = malloc(size + own_lines + 16);
   if (file->bytes == NULL || file->pieces == NULL)
     return wrong(error, room, path, 0, "out of memory");
   memcpy(file->bytes, bytes, size);
@@ -124,7 +134,6 @@ bool scenario_file_parse(const char *path, const char *bytes, size_t size,
     pieces += line.length;
     *pieces++ = '\0';
     at = read_block(file, at, &line_number, &pieces, command);
-    file->digest = digest_text(file->digest, command->text);
     file->has_task = file->has_task || words_begin(command->text, "task", &words);
   }
   if (file->count == 0)
@@ -133,14 +142,28 @@ bool scenario_file_parse(const char *path, const char *bytes, size_t size,
   return true;
 }
 
+static void set_digest(struct scenario_file *file) {
+  file->digest = DIGEST_START;
+  for (size_t i = 0; i < file->count; i++)
+    file->digest = digest_text(file->digest, file->commands[i].text);
+}
+
+bool scenario_file_parse(const char *path, const char *bytes, size_t size,
+                         struct scenario_file *file, char *error, size_t room) {
+  bool ok = parse_commands(path, bytes, size, &(size_t){0}, file, error, room);
+  if (ok)
+    set_digest(file);
+  return ok;
+}
+
 /* `includer` is the file whose line names this one, or NULL. */
-static bool read_one(const char *path, const char *includer, size_t line,
+static bool read_one(const char *path, const char *includer, size_t line, size_t *lines,
                      struct scenario_file *file, char *error, size_t room) {
   char problem[WHOLE_FILE_PROBLEM_ROOM];
   size_t size = 0;
   *file = (struct scenario_file){0};
   char *bytes = whole_file_read(path, SCENARIO_BYTES_MAX, &size, problem);
-  bool ok = bytes != NULL ? scenario_file_parse(path, bytes, size, file, error, room)
+  bool ok = bytes != NULL ? parse_commands(path, bytes, size, lines, file, error, room)
                           : wrong(error, room, path, 0, problem);
   if (bytes == NULL && includer != NULL)
     (void)snprintf(error, room, "%s:%zu: %s: %s", includer, line, path, problem);
@@ -155,7 +178,9 @@ enum { INCLUDED_DEEP = 8, INCLUDES_MAX = 20000, INCLUDED_BYTES_MAX = 256 << 20 }
 /* A few small files that include each other many times would fill any memory. */
 struct inclusion {
   unsigned deep;
-  size_t count, bytes; /* so far; a file counts each time that it is included */
+  size_t count, bytes, lines; /* so far; a file counts each time that it is included */
+  struct scenario_file all;   /* only its commands and has_task: those of all files so far */
+  size_t capacity;
 };
 
 char *scenario_file_beside(const char *path, const char *name) {
@@ -170,8 +195,8 @@ char *scenario_file_beside(const char *path, const char *name) {
   return joined;
 }
 
-static bool include_all(const char *path, struct scenario_file *file, struct inclusion *inclusion,
-                        char *error, size_t room);
+static bool expand(const char *path, struct scenario_file *file, struct inclusion *inclusion,
+                   char *error, size_t room);
 
 /* Reads the file that a line names; its commands take the line's place. */
 static bool include(const char *path, struct scenario_file *file, size_t line,
@@ -193,68 +218,63 @@ static bool include(const char *path, struct scenario_file *file, size_t line,
   *other = (struct scenario_file){0};
   if (name == NULL)
     return wrong(error, room, path, line, "out of memory");
-  bool ok = read_one(name, path, line, other, error, room);
+  bool ok = read_one(name, path, line, &inclusion->lines, other, error, room);
   other->path = name;
   inclusion->bytes += other->size;
   if (ok && inclusion->bytes > INCLUDED_BYTES_MAX)
     return wrong(error, room, path, line, "expected at most 256 MiB of included files in all");
   inclusion->deep++;
-  ok = ok && include_all(name, other, inclusion, error, room);
+  ok = ok && expand(name, other, inclusion, error, room);
   inclusion->deep--;
   return ok;
 }
 
-static bool append(struct scenario_file *file, size_t *capacity,
-                   const struct scenario_command *command) {
-  if (!add_command(file, capacity))
-    return false;
-  file->commands[file->count++] = *command;
-  file->digest = digest_text(file->digest, command->text);
+/* Adds the commands of a file, with those of included files in the place of the lines that name
+ * them. */
+static bool expand(const char *path, struct scenario_file *file, struct inclusion *inclusion,
+                   char *error, size_t room) {
+  struct scenario_file *all = &inclusion->all;
+  struct words words;
+  all->has_task = all->has_task || file->has_task;
+  for (size_t i = 0; i < file->count; i++) {
+    const struct scenario_command *command = &file->commands[i];
+    if (words_begin(command->text, "include", &words)) {
+      if (!include(path, file, command->line, &words, inclusion, error, room))
+        return false;
+      continue;
+    }
+    if (!add_command(all, &inclusion->capacity))
+      return wrong(error, room, path, 0, "out of memory");
+    all->commands[all->count] = *command;
+    all->commands[all->count++].path = file->path;
+  }
   return true;
 }
 
-/* Puts the commands of included files in the place of the lines that name them. */
 static bool include_all(const char *path, struct scenario_file *file, struct inclusion *inclusion,
                         char *error, size_t room) {
-  struct words words;
-  size_t lines = 0, capacity = 0, count = file->count;
-  for (size_t i = 0; i < count; i++)
-    lines += words_begin(file->commands[i].text, "include", &words);
-  if (lines == 0)
-    return true;
-  struct scenario_command *own = file->commands;
-  bool ok = true;
-  file->commands = NULL;
-  file->count = 0;
-  file->digest = DIGEST_START;
-  for (size_t i = 0; ok && i < count; i++) {
-    if (!words_begin(own[i].text, "include", &words)) {
-      ok = append(file, &capacity, &own[i]) || wrong(error, room, path, 0, "out of memory");
-      continue;
-    }
-    ok = include(path, file, own[i].line, &words, inclusion, error, room);
-    const struct scenario_file *other = ok ? &file->included[file->included_count - 1] : NULL;
-    file->has_task = file->has_task || (ok && other->has_task);
-    for (size_t k = 0; ok && k < other->count; k++) {
-      struct scenario_command command = other->commands[k];
-      command.path = command.path != NULL ? command.path : other->path;
-      ok = append(file, &capacity, &command) || wrong(error, room, path, 0, "out of memory");
-    }
-  }
-  free(own);
+  bool ok = expand(path, file, inclusion, error, room);
+  free(file->commands);
+  file->commands = inclusion->all.commands;
+  file->count = inclusion->all.count;
+  file->has_task = inclusion->all.has_task;
+  if (ok)
+    set_digest(file);
   return ok;
 }
 
 bool scenario_file_read(const char *path, struct scenario_file *file, char *error, size_t room) {
   assert(path != NULL && file != NULL);
-  return read_one(path, NULL, 0, file, error, room) &&
-         include_all(path, file, &(struct inclusion){0}, error, room);
+  struct inclusion inclusion = {0};
+  return read_one(path, NULL, 0, &inclusion.lines, file, error, room) &&
+         include_all(path, file, &inclusion, error, room);
 }
 
 bool scenario_file_take(const char *path, const char *bytes, size_t size,
                         struct scenario_file *file, char *error, size_t room) {
-  return scenario_file_parse(path, bytes, size, file, error, room) &&
-         include_all(path, file, &(struct inclusion){0}, error, room);
+  struct inclusion inclusion = {0};
+  return parse_commands(path, bytes, size, &inclusion.lines, file, error, room) &&
+         include_all(path, file, &inclusion, error, room);
 }
 
 void scenario_file_free(struct scenario_file *file) {

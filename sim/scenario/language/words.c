@@ -320,10 +320,13 @@ bool words_are_absent(const char *line) {
 
 bool words_begin(const char *line, const char *first, struct words *words) {
   size_t column = 0;
-  char initial = line[strspn(line, " \t")];
+  const char *start = line + strspn(line, " \t");
+  size_t same = 0;
+  while (first[same] != '\0' && start[same] == first[same])
+    same++;
   words->count = 0;
   /* Splitting costs much more than this test, and most lines begin with another word. */
-  if (initial >= 'A' && initial <= 'z' && initial != '`' && initial != first[0])
+  if (start[same] >= 'A' && start[same] <= 'z' && start[same] != '`')
     return false;
   return words_split(line, words, &column) == NULL && words->count > 0 &&
          strcmp(words->word[0].text, first) == 0;

@@ -209,7 +209,7 @@ static bool read_main_part(struct workbook *workbook, const char *part) {
   const char *strings = relations_part(&relations, "sharedStrings");
   const char *styles = relations_part(&relations, "styles");
   if (good && strings != NULL && xml_package_has(package, strings))
-    good = read_strings(workbook, strings);
+    good = workbook_count_cells(workbook, strings) && read_strings(workbook, strings);
   if (good && styles != NULL && xml_package_has(package, styles))
     good = cell_formats_read(workbook, styles);
   sheet_free(&relations.table);

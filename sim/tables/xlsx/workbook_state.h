@@ -17,9 +17,11 @@ struct workbook {
   struct sheet sheets;  /* a row for each: its name and its part */
   struct sheet strings; /* the shared strings are its cells */
   size_t string_count;
-  struct text formats; /* a byte for each cell style: enum cell_format */
-  bool from_1904;      /* dates count from 1904 instead of 1900 */
-  size_t cell_bytes;   /* of the shared strings, and the sheets that were read */
+  struct text formats;     /* a byte for each cell style: enum cell_format */
+  bool from_1904;          /* dates count from 1904 instead of 1900 */
+  size_t cell_bytes;       /* of the shared strings, and the sheets that were read */
+  uint64_t expected_bytes; /* of the sheets that will be read whole */
+  size_t counted_cells;    /* of the large parts among them, and of the shared strings */
 };
 
 /* Collects the text of a cell or a shared string, which may consist of formatted runs. */
@@ -38,6 +40,9 @@ void cell_text_decode(struct text *text);
 
 /* Adds a cell, unless memory or WORKBOOK_CELLS_MIB_MAX is exhausted, which is an error. */
 void workbook_add_cell(struct workbook *workbook, struct sheet_builder *builder, const char *text);
+
+/* Fails if a part that will be read whole has too many cells or rows. */
+bool workbook_count_cells(struct workbook *workbook, const char *part);
 
 /* Fills workbook->formats. */
 bool cell_formats_read(struct workbook *workbook, const char *part);

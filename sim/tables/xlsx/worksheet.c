@@ -1,10 +1,9 @@
 /* Reads the rows and cells of one sheet. */
+#include "sim/tables/sheet_limits.h"
 #include "sim/tables/xlsx/workbook_state.h"
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>
-
-enum { COLUMNS_MAX = 16384 }; /* Excel's limit */
 
 enum cell_type { CELL_NUMBER, CELL_SHARED_STRING, CELL_BOOLEAN, CELL_INLINE_STRING, CELL_TEXT };
 
@@ -12,7 +11,7 @@ struct sheet_reading {
   struct workbook *workbook;
   const char *name;
   struct sheet_builder builder;
-  size_t rows_wanted;
+  size_t rows_wanted, widest;
   size_t line, next_column; /* rows and cells need not state their position */
   size_t column, style;
   enum cell_type type;
@@ -37,11 +36,11 @@ static enum cell_type type_of(const char *type) {
 static void begin_cell(struct sheet_reading *reading, const char **attributes) {
   size_t number = 0; /* A is 1, AA is 27 */
   for (const char *p = xml_attribute(attributes, "r");
-       *p >= 'A' && *p <= 'Z' && number <= COLUMNS_MAX; p++)
+       *p >= 'A' && *p <= 'Z' && number <= SHEET_COLUMNS_MAX; p++)
     number = number * 26 + (size_t)(*p - 'A' + 1);
   reading->column = number == 0 ? reading->next_column : number - 1;
-  if (reading->column < reading->next_column || reading->column >= COLUMNS_MAX)
-    damaged_worksheet(reading, "a cell is out of place");
+  if (reading->column < reading->next_column || reading->column >= SHEET_COLUMNS_MAX)
+    damaged_worksheet(reading, "a cell is out of place, or after column 16,384");
   reading->next_column = reading->column + 1;
   reading->type = type_of(xml_attribute(attributes, "t"));
   reading->style = strtoul(xml_attribute(attributes, "s"), NULL, 10);
@@ -88,6 +87,12 @@ static void end_cell(struct sheet_reading *reading) {
   builder->failed = builder->failed || reading->cell.text.failed || reading->cell.value.failed;
   if (value[0] == '\0') /* a cell that only has a style */
     return;
+  if (reading->column >= reading->widest)
+    reading->widest = reading->column + 1;
+  const char *problem = sheet_limits_problem(builder->sheet->row_count + 1, reading->widest);
+  if (problem != NULL)
+    (void)xml_package_fail(&reading->workbook->package, "%s, row %zu: %s", reading->name,
+                           reading->line, problem);
   while (builder->row.count < reading->column && !builder->failed)
     sheet_builder_add_cell(builder, "", 0);
   workbook_add_cell(reading->workbook, builder, value);

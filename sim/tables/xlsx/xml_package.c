@@ -4,6 +4,7 @@
 #include <expat.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum {
@@ -50,7 +51,9 @@ bool xml_package_open(struct xml_package *package, const void *bytes, size_t siz
     (void)fail_with(package, &error);
   }
   libzip.zip_error_fini(&error);
-  return package->archive != NULL;
+  return package->archive != NULL &&
+         (libzip.zip_get_num_entries(package->archive, 0) <= XML_PACKAGE_FILES_MAX ||
+          xml_package_fail(package, "expected an archive of at most 65,535 files"));
 }
 
 void xml_package_close(struct xml_package *package) {
@@ -80,6 +83,106 @@ static zip_int64_t find_part(const struct xml_package *package, const char *part
 
 bool xml_package_has(const struct xml_package *package, const char *part) {
   return find_part(package, part) >= 0;
+}
+
+/* --- unpacking --- */
+
+uint64_t xml_package_size(const struct xml_package *package, const char *part) {
+  zip_stat_t stat;
+  zip_int64_t index = find_part(package, part);
+  bool exists =
+      index >= 0 && libzip.zip_stat_index(package->archive, (zip_uint64_t)index, 0, &stat) == 0;
+  return exists ? stat.size : 0;
+}
+
+bool xml_package_can_unpack(struct xml_package *package, uint64_t more) {
+  const uint64_t most = (uint64_t)XML_PACKAGE_MIB_MAX << 20;
+  return (more <= most && package->unpacked + more <= most) ||
+         xml_package_fail(package,
+                          "the workbook unpacks to more than %d MiB, which is the limit: save the "
+                          "sheets that are needed as CSV",
+                          XML_PACKAGE_MIB_MAX);
+}
+
+struct open_part {
+  struct xml_package *package;
+  const char *name;
+  zip_file_t *file;
+  uint64_t left; /* of its stated size */
+};
+
+static bool part_open(struct open_part *part, struct xml_package *package, const char *name) {
+  zip_int64_t index = find_part(package, name);
+  *part = (struct open_part){package, name, NULL, xml_package_size(package, name)};
+  if (index < 0)
+    return xml_package_fail(package, "the workbook is damaged (%s is missing)", name);
+  if (!xml_package_can_unpack(package, part->left))
+    return false;
+  part->file = libzip.zip_fopen_index(package->archive, (zip_uint64_t)index, 0);
+  return part->file != NULL || fail_with(package, libzip.zip_get_error(package->archive));
+}
+
+/* Unpacks up to CHUNK_SIZE bytes.  Returns 0 at the end of the part, and on failure. */
+static size_t part_read(struct open_part *part, void *buffer) {
+  zip_int64_t size = libzip.zip_fread(part->file, buffer, CHUNK_SIZE);
+  if (size >= 0 && (uint64_t)size <= part->left) {
+    part->left -= (uint64_t)size;
+    return (size_t)size;
+  }
+  if (size < 0)
+    (void)fail_with(part->package, libzip.zip_file_get_error(part->file));
+  else
+    (void)xml_package_fail(part->package,
+                           "the workbook is damaged (%s is larger than the archive states)",
+                           part->name);
+  return 0;
+}
+
+/* --- skimming --- */
+
+struct skimming {
+  enum { SKIM_ELSEWHERE, SKIM_AFTER_BRACKET, SKIM_IN_END_TAG } place;
+  char name[16]; /* without its prefix; a longer one is cut */
+  size_t length;
+};
+
+/* Returns true if the character completes an end tag. */
+static bool skim_character(struct skimming *skimming, char c) {
+  if (c == '<') {
+    skimming->place = SKIM_AFTER_BRACKET;
+    skimming->length = 0;
+  } else if (skimming->place != SKIM_IN_END_TAG) {
+    bool begins = skimming->place == SKIM_AFTER_BRACKET && c == '/';
+    skimming->place = begins ? SKIM_IN_END_TAG : SKIM_ELSEWHERE;
+  } else if (c == '>') {
+    skimming->place = SKIM_ELSEWHERE;
+    skimming->name[skimming->length] = '\0';
+    return true;
+  } else if (c == ':') {
+    skimming->length = 0;
+  } else if (skimming->length + 1 < sizeof skimming->name) {
+    skimming->name[skimming->length++] = c;
+  }
+  return false;
+}
+
+bool xml_package_skim(struct xml_package *package, const char *part,
+                      void (*end)(void *context, const char *name), void *context) {
+  struct skimming skimming = {0};
+  struct open_part source;
+  if (!part_open(&source, package, part))
+    return false;
+  char *chunk = malloc(CHUNK_SIZE);
+  if (chunk == NULL)
+    (void)xml_package_fail(package, "out of memory");
+  for (size_t size = 0;
+       chunk != NULL && !package->failed && (size = part_read(&source, chunk)) > 0;)
+    for (size_t at = 0; at < size; at++)
+      if (skim_character(&skimming, chunk[at]))
+        end(context, skimming.name);
+  free(chunk);
+  (void)libzip.zip_fclose(source.file);
+  return !package->failed;
 }
 
 /* --- parsing --- */
@@ -123,7 +226,7 @@ static bool continues(struct parsing *parsing) {
 static void XMLCALL on_begin(void *data, const XML_Char *name, const XML_Char **attributes) {
   struct parsing *parsing = data;
   if (++parsing->depth > DEPTH_MAX)
-    (void)damaged(parsing, "elements are nested too deeply");
+    (void)damaged(parsing, "elements are nested too deeply; the limit is 64");
   if (continues(parsing))
     parsing->handlers->begin(parsing->context, local_name(name), attributes);
 }
@@ -152,30 +255,19 @@ static void XMLCALL on_document_type(void *data, const XML_Char *name, const XML
   (void)continues(data);
 }
 
-static bool is_within_limit(struct xml_package *package, uint64_t more) {
-  const uint64_t most = (uint64_t)XML_PACKAGE_MIB_MAX << 20;
-  return (more <= most && package->unpacked + more <= most) ||
-         xml_package_fail(package,
-                          "the workbook unpacks to more than %d MiB, which is the limit: save the "
-                          "sheets that are needed as CSV",
-                          XML_PACKAGE_MIB_MAX);
-}
-
 /* Returns false at the end of the part, and on failure. */
-static bool parse_chunk(struct parsing *parsing, zip_file_t *file) {
+static bool parse_chunk(struct parsing *parsing, struct open_part *source) {
   struct xml_package *package = parsing->package;
   void *buffer = XML_GetBuffer(parsing->parser, CHUNK_SIZE);
   if (buffer == NULL)
     return xml_package_fail(package, "out of memory");
-  zip_int64_t size = libzip.zip_fread(file, buffer, CHUNK_SIZE);
-  if (size < 0)
-    return fail_with(package, libzip.zip_file_get_error(file));
-  if (!is_within_limit(package, (uint64_t)size)) /* the archive may understate a size */
+  size_t size = part_read(source, buffer);
+  if (package->failed)
     return false;
-  package->unpacked += (uint64_t)size;
-  parsing->pending += (size_t)size;
+  package->unpacked += size;
+  parsing->pending += size;
   if (parsing->pending > TAG_SIZE_MAX)
-    return damaged(parsing, "a tag is too long");
+    return damaged(parsing, "a tag is too long; the limit is 1 MiB");
   if (XML_ParseBuffer(parsing->parser, (int)size, size == 0) != XML_STATUS_OK && !package->done)
     return XML_GetErrorCode(parsing->parser) == XML_ERROR_NO_MEMORY
                ? xml_package_fail(package, "out of memory")
@@ -185,15 +277,9 @@ static bool parse_chunk(struct parsing *parsing, zip_file_t *file) {
 
 bool xml_package_parse(struct xml_package *package, const char *part,
                        const struct xml_handlers *handlers, void *context) {
-  zip_stat_t stat;
-  zip_int64_t index = find_part(package, part);
-  if (index < 0 || libzip.zip_stat_index(package->archive, (zip_uint64_t)index, 0, &stat) != 0)
-    return xml_package_fail(package, "the workbook is damaged (%s is missing)", part);
-  if (!is_within_limit(package, stat.size))
+  struct open_part source;
+  if (!part_open(&source, package, part))
     return false;
-  zip_file_t *file = libzip.zip_fopen_index(package->archive, stat.index, 0);
-  if (file == NULL)
-    return fail_with(package, libzip.zip_get_error(package->archive));
   struct parsing parsing = {.package = package,
                             .part = part,
                             .handlers = handlers,
@@ -207,10 +293,10 @@ bool xml_package_parse(struct xml_package *package, const char *part,
     XML_SetElementHandler(parsing.parser, on_begin, on_end);
     XML_SetCharacterDataHandler(parsing.parser, on_text);
     XML_SetStartDoctypeDeclHandler(parsing.parser, on_document_type);
-    while (parse_chunk(&parsing, file))
+    while (parse_chunk(&parsing, &source))
       continue;
     XML_ParserFree(parsing.parser);
   }
-  (void)libzip.zip_fclose(file);
+  (void)libzip.zip_fclose(source.file);
   return !package->failed;
 }

@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 /* The most that is unpacked from one workbook.  Parts that are not read do not count. */
-enum { XML_PACKAGE_MIB_MAX = 256 };
+enum { XML_PACKAGE_MIB_MAX = 256, XML_PACKAGE_FILES_MAX = 65535 };
 
 struct xml_package {
   const char *path;
@@ -33,6 +33,17 @@ void xml_package_close(struct xml_package *package);
 bool xml_package_has(const struct xml_package *package, const char *part);
 bool xml_package_parse(struct xml_package *package, const char *part,
                        const struct xml_handlers *handlers, void *context);
+
+/* The size of a part, as the archive states it; 0 if the part is missing. */
+uint64_t xml_package_size(const struct xml_package *package, const char *part);
+
+/* Fails if `more` bytes would pass XML_PACKAGE_MIB_MAX. */
+bool xml_package_can_unpack(struct xml_package *package, uint64_t more);
+
+/* Passes the name of each end tag to `end`, until that fails.  It is many times faster than
+ * parsing, because it checks nothing and sees no other content. */
+bool xml_package_skim(struct xml_package *package, const char *part,
+                      void (*end)(void *context, const char *name), void *context);
 
 /* Sets the error, unless there is one, and stops the parser.  Returns false. */
 bool xml_package_fail(struct xml_package *package, const char *format, ...)

@@ -21,13 +21,32 @@ static const struct command_option replay_option_table[] = {
              "only read."},
     {0}};
 
-/* Returns false if the line has no end. */
-static bool read_line(FILE *file, struct text *line) {
-  int c = 0;
+/* Reads in blocks, because getc() would take a second to reach the limit of a line. */
+struct journal_reader {
+  FILE *file;
+  char block[1 << 14];
+  size_t at, size;
+};
+
+/* Returns false if the line has no end.  Stops soon after the line has become too long. */
+static bool read_line(struct journal_reader *reader, struct text *line) {
   text_clear(line);
-  while (line->used < ENTRY_SIZE_MAX && !line->failed && (c = getc(file)) != EOF && c != '\n')
-    text_add_n(line, &(char){(char)c}, 1);
-  return c == '\n';
+  while (line->used <= ENTRY_SIZE_MAX && !line->failed) {
+    if (reader->at == reader->size) {
+      reader->at = 0;
+      reader->size = fread(reader->block, 1, sizeof reader->block, reader->file);
+      if (reader->size == 0)
+        break;
+    }
+    const char *start = reader->block + reader->at;
+    const char *end = memchr(start, '\n', reader->size - reader->at);
+    size_t length = end != NULL ? (size_t)(end - start) : reader->size - reader->at;
+    text_add_n(line, start, length);
+    reader->at += length + (end != NULL);
+    if (end != NULL)
+      return true;
+  }
+  return false;
 }
 
 /* The line of the journal that is being replayed. */
@@ -43,17 +62,20 @@ static void tell_invalid_line(void *context, const char *line, const char *error
 
 static int replay_lines(struct journal_replay *replay, struct journal_place *place, FILE *file) {
   const char *path = place->path;
+  struct journal_reader reader = {.file = file};
   struct text line = {0};
   int result = EXIT_AS_EXPECTED;
   bool is_whole = true;
   replay->on_invalid_line = tell_invalid_line;
   replay->context = place;
   for (place->number = 1; is_whole && result == EXIT_AS_EXPECTED; place->number++) {
-    is_whole = read_line(file, &line);
+    is_whole = read_line(&reader, &line);
     if (ferror(file) || line.failed)
       result = complain("%s: %s", path, line.failed ? "out of memory" : strerror(errno));
-    else if (place->number > 1 && feof(file) &&
-             (line.used == 0 || line.bytes[line.used - 1] != '}'))
+    else if (line.used > ENTRY_SIZE_MAX)
+      result = complain("%s:%zu: expected an entry of at most %d MiB", path, place->number,
+                        ENTRY_SIZE_MAX >> 20);
+    else if (place->number > 1 && !is_whole && (line.used == 0 || line.bytes[line.used - 1] != '}'))
       break; /* a server that is killed may leave half a line */
     else if (!journal_replay_line(replay, text_get(&line), line.used))
       result = complain("%s:%zu: %s", path, place->number, replay->error);
