@@ -17,6 +17,10 @@ add_test(NAME manual_scenario_lines
   COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/scenario_lines.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})
 set_tests_properties(manual_pages manual_examples manual_scenario_lines PROPERTIES LABELS "optimised" TIMEOUT 300)
 
+add_test(NAME manual_limits COMMAND sh ${PROJECT_SOURCE_DIR}/tests/serve/with_python.sh ${PROJECT_BINARY_DIR}/manual_limits
+  python3 ${CMAKE_CURRENT_LIST_DIR}/limits.py ${PROJECT_SOURCE_DIR})
+set_tests_properties(manual_limits PROPERTIES LABELS "optimised" TIMEOUT 300 SKIP_RETURN_CODE 77)
+
 # docs/model/live-migration.md: its picture, statements, tables and examples.
 set(with_python sh ${PROJECT_SOURCE_DIR}/tests/serve/with_python.sh)
 add_test(NAME manual_migration_picture COMMAND ${with_python} ${PROJECT_BINARY_DIR}/manual_migration_picture
