@@ -59,6 +59,7 @@ if [ "$(uname)" = Linux ] && limited --version >out 2>&1; then
   echo "[$(objects)]" >vms.json
   expect 2 'inventory.json: out of memory' limited import inventory.json
   expect 2 'vms.json: out of memory' limited import vms.json
-  expect 2 'inventory.json:1: out of memory' limited replay inventory.json
+  { printf '{"journal":"' && head -c 30000000 /dev/zero | tr '\0' a && echo '"}'; } >long.journal
+  expect 2 'long.journal:1: out of memory' limited replay long.journal
 fi
 [ "$bad" = 0 ]

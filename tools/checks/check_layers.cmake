@@ -92,7 +92,7 @@ set(rows
   "sim/resource_host@${model},${clusapi},sim/text,sim/remote,sim/library,sim/resutils,sim/resource_host@${libc}@(uv|dlfcn|fcntl|io|unistd)\\.h"
   "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
   "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/story,sim/server,sim/http,sim/winrm,sim/verify,${whatif},sim/planner,sim/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent|fnmatch|mntent|sched|sys/mount|sys/statvfs|sys/types|sys/xattr)\\.h"
-  "tools/page_grader@sim/text,sim/browser,sim/browser/wasm,sim/browser/planner,tools/command/lab@${libc}"
+  "tools/page_grader@sim/text,sim/requests,sim/browser,sim/browser/wasm,sim/browser/planner,tools/command/lab@${libc}"
   "tests@${model},sim/browser,sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/tables,sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/story,sim/server,sim/http,sim/winrm,${whatif},sim/planner,sim/rehearsal,sim/resutils,sim/resource_host,sim/win32,${program},tests@.*")
 
 # A header of the outside that only these files may include.

@@ -1,6 +1,6 @@
 #ifndef SIM_BROWSER_PLANNER_FITTED_WORLDS_H
 #define SIM_BROWSER_PLANNER_FITTED_WORLDS_H
-/* A question keeps several worlds, and with the limits of Windows each reserves over 200 MB.  Here
+/* A question keeps several worlds, and with the limits of Windows each reserves 147 MB.  Here
  * all worlds get limits that fit the inventory.  A question that comes near one of them is
  * abandoned, and asked again with larger limits, so no answer depends on them. */
 #include <stdbool.h>
