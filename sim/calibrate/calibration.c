@@ -312,7 +312,7 @@ static bool list_machines(struct making *making) {
     return false;
   for (size_t i = 0; i < making->count; i++) {
     const char *name = making->items[i].measured->machine;
-    if (calibration_machine(calibration, name) != NULL)
+    if (name_index_find(names, name) != NAME_INDEX_NONE)
       continue;
     struct calibrated_machine *machine = &calibration->machines[calibration->machine_count];
     machine->memory = UNKNOWN;

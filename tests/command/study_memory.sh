@@ -14,6 +14,6 @@ if [ -d /sys/kernel/mm/transparent_hugepage ]; then
   # shellcheck disable=SC2016 # for the inner shell
   "$wsfcsim" serve -- sh -c 'cat /proc/$PPID/smaps' >maps
   # shellcheck disable=SC2016 # for awk
-  expect 0 ' nh' awk '/^Size:/ { kib = $2 } /^VmFlags:/ && kib > 200000' maps
+  expect 0 ' nh' awk '/^Size:/ { kib = $2 } /^VmFlags:/ && kib > 100000' maps
 fi
 [ "$bad" = 0 ]
