@@ -3,17 +3,29 @@
 #include <assert.h>
 #include <stdint.h>
 #include <stdlib.h>
+#include <string.h>
+
+static bool has_same_bytes(const char *a, const char *b) {
+  return strcmp(a, b) == 0;
+}
+
+struct name_index name_index_exact(void) {
+  return (struct name_index){.equal = has_same_bytes};
+}
 
 /* Returns the slot that holds the name, or the free slot where it belongs. */
 static struct indexed_name *place_of(const struct name_index *index, const char *name) {
+  bool (*equal)(const char *, const char *) =
+      index->equal != NULL ? index->equal : object_name_equal;
   size_t place = object_name_hash(name) % index->room;
-  while (index->places[place].name != NULL && !object_name_equal(index->places[place].name, name))
+  while (index->places[place].name != NULL && !equal(index->places[place].name, name))
     place = (place + 1) % index->room;
   return &index->places[place];
 }
 
 static bool grow(struct name_index *index) {
   struct name_index grown = {.count = index->count,
+                             .equal = index->equal,
                              .room = index->room == 0 ? 64 : index->room * 2};
   grown.places = calloc(grown.room, sizeof *grown.places);
   if (grown.places == NULL)

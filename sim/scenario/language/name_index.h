@@ -1,6 +1,6 @@
 #ifndef SIM_SCENARIO_LANGUAGE_NAME_INDEX_H
 #define SIM_SCENARIO_LANGUAGE_NAME_INDEX_H
-/* A case-insensitive index from names to object numbers. */
+/* An index from names to object numbers.  By default it ignores case, as Windows does. */
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -11,9 +11,13 @@ struct name_index {
     size_t object;
   } * places; /* a hash table that is never full */
   size_t count, room;
+  bool (*equal)(const char *a, const char *b); /* a stricter comparison, or NULL */
 };
 
 #define NAME_INDEX_NONE SIZE_MAX
+
+/* An empty index in which case matters. */
+struct name_index name_index_exact(void);
 
 /* The name is not copied and must outlive the index.  Returns false if memory runs out. */
 bool name_index_add(struct name_index *index, const char *name, size_t object);
