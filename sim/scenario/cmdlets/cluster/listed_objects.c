@@ -75,6 +75,15 @@ static void visit_listed(struct scenario *scenario, HCLUSTER cluster, const stru
   free((void *)names);
 }
 
+/* This does not read the resources of 8,000 other groups.  A group may have been piped twice. */
+static void collect_from_given_groups(struct scenario *scenario, HCLUSTER cluster,
+                                      struct filter *filter) {
+  const struct name_list *groups = &scenario_given(scenario)->list;
+  for (size_t i = 0; i < groups->count; i++)
+    if (name_list_find(groups, groups->names[i]) == i)
+      (void)reader_group_resources(scenario, cluster, groups->names[i], collect, filter);
+}
+
 void listed_objects_each(struct scenario *scenario, HCLUSTER cluster, DWORD kind,
                          const char *pattern, reader_visit *visit, void *context) {
   struct filter filter = {.kind = kind, .pattern = pattern};
@@ -85,7 +94,10 @@ void listed_objects_each(struct scenario *scenario, HCLUSTER cluster, DWORD kind
       strcmp(pattern, "*") == 0)
     reader_each(scenario, cluster, CLUSTER_ENUM_SHARED_VOLUME_RESOURCE, hide_volume, &filter);
   filter.hides_pool = kind == CLUSTER_ENUM_GROUP && !of_groups && strcmp(pattern, "*") == 0;
-  reader_each(scenario, cluster, kind, collect, &filter);
+  if (kind == CLUSTER_ENUM_RESOURCE && of_groups)
+    collect_from_given_groups(scenario, cluster, &filter);
+  else
+    reader_each(scenario, cluster, kind, collect, &filter);
   visit_listed(scenario, cluster, &filter, visit, context);
   string_list_free(&filter.listed);
   string_list_free(&filter.hidden);
