@@ -185,7 +185,6 @@ void story_tell_states(struct story *story) {
     if (track_has_news(tracks->changed[i]) && !story->is_cut_short)
       tell_tracks_from(story, i, tracks->changed_count > STORY_ROLES_FOLLOWED);
     tracks->changed[i]->told = tracks->changed[i]->now;
-    tracks->changed[i]->is_changed = false;
   }
-  tracks->changed_count = 0;
+  vm_tracks_end_moment(tracks, story->lines.is_live);
 }

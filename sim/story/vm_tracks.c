@@ -5,12 +5,15 @@
 #include "sim/text/growing_array.h"
 #include <string.h>
 
+static void free_track(struct vm_track *track) {
+  free(track->name);
+  free(track->spans);
+  free(track);
+}
+
 void vm_tracks_free(struct vm_tracks *tracks) {
-  for (size_t i = 0; i < tracks->count; i++) {
-    free(tracks->all[i]->name);
-    free(tracks->all[i]->spans);
-    free(tracks->all[i]);
-  }
+  for (size_t i = 0; i < tracks->count; i++)
+    free_track(tracks->all[i]);
   free(tracks->all);
   free(tracks->changed);
   free(tracks->of_vm);
@@ -126,11 +129,56 @@ void vm_tracks_add(struct vm_tracks *tracks, const struct world *world, const st
   if (tracks->failed || (mark->kind != OBJECT_GROUP && mark->kind != OBJECT_VM))
     return;
   if (tracks->of_vm == NULL) {
+    tracks->vm_places = limits->vms;
+    tracks->group_places = limits->groups;
     tracks->of_vm = calloc(limits->vms, sizeof(struct vm_track *));
     tracks->of_group = calloc(limits->groups, sizeof(struct vm_track *));
   }
   tracks->failed =
       tracks->of_vm == NULL || tracks->of_group == NULL || !take_mark(tracks, world, mark);
+}
+
+/* The last span may still turn out to have lasted no time, so the one before it counts too. */
+static void forget_old_spans(struct vm_track *track) {
+  size_t first = track->span_count > 2 ? track->span_count - 2 : 0;
+  while (first > 0 && is_outage(track->spans[first].state))
+    first--;
+  track->span_count -= first;
+  if (first > 0)
+    memmove(track->spans, track->spans + first, track->span_count * sizeof *track->spans);
+}
+
+static void note_tracks_in_use(struct vm_track **places, size_t count) {
+  for (size_t i = 0; i < count; i++)
+    if (places[i] != NULL)
+      places[i]->is_in_use = true;
+}
+
+static void forget_ended_tracks(struct vm_tracks *tracks) {
+  size_t kept = 0;
+  note_tracks_in_use(tracks->of_vm, tracks->vm_places);
+  note_tracks_in_use(tracks->of_group, tracks->group_places);
+  for (size_t i = 0; i < tracks->count; i++) {
+    struct vm_track *track = tracks->all[i];
+    if (track->is_in_use) {
+      track->is_in_use = false;
+      tracks->all[kept++] = track;
+    } else {
+      free_track(track);
+    }
+  }
+  tracks->count = kept;
+}
+
+void vm_tracks_end_moment(struct vm_tracks *tracks, bool forgets) {
+  for (size_t i = 0; i < tracks->changed_count; i++) {
+    tracks->changed[i]->is_changed = false;
+    if (forgets)
+      forget_old_spans(tracks->changed[i]);
+  }
+  tracks->changed_count = 0;
+  if (forgets && tracks->count > 2 * (tracks->vm_places + tracks->group_places))
+    forget_ended_tracks(tracks);
 }
 
 uint64_t vm_track_downtime(const struct vm_track *track, size_t first, uint64_t end) {

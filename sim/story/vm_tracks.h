@@ -25,23 +25,29 @@ struct vm_track {
   uint32_t vm;                  /* or CLUSTER_NONE */
   struct track_state now, told; /* `told.text` is NULL at first */
   bool is_changed;              /* it is in the list `changed` */
-  struct track_span *spans;     /* from the moment when it first ran; each has another state */
+  bool is_in_use;           /* only while vm_tracks_end_moment() looks for those that have ended */
+  struct track_span *spans; /* from the moment when it first ran; each has another state */
   size_t span_count;
 };
 
 /* Initialize it with {0}. */
 struct vm_tracks {
-  struct vm_track **all, **changed; /* the reader empties `changed` */
+  struct vm_track **all, **changed;
   size_t count, changed_count;
   struct vm_track **of_vm, **of_group;
-  bool copies_disks; /* a span of MARK_COPYING is a storage migration */
-  bool failed;       /* memory ran out */
+  size_t vm_places, group_places; /* the lengths of these two */
+  bool copies_disks;              /* a span of MARK_COPYING is a storage migration */
+  bool failed;                    /* memory ran out */
 };
 
 void vm_tracks_free(struct vm_tracks *tracks);
 
 /* Ignores the marks of nodes and of the cluster. */
 void vm_tracks_add(struct vm_tracks *tracks, const struct world *world, const struct mark *mark);
+
+/* Empties `changed`.  A story without a chart passes `forgets`, so that its memory levels off: only
+ * what vm_track_outage_before() needs is then kept. */
+void vm_tracks_end_moment(struct vm_tracks *tracks, bool forgets);
 
 /* The blackouts and the other times at which it was down, from its span `first` until `end`. */
 uint64_t vm_track_downtime(const struct vm_track *track, size_t first, uint64_t end);
