@@ -160,8 +160,9 @@ static enum MHD_Result send_reply(struct exchange *exchange) {
   text_add(reply, "\n");
   if (reply->failed)
     return MHD_NO;
+  /* The journal is too large for a copy.  The reply lasts until on_completed(). */
   return queue(exchange, exchange->status, "application/json", NO_CONTENT_POLICY,
-               mhd.create_response_from_buffer(reply->used, reply->bytes, MHD_RESPMEM_MUST_COPY));
+               mhd.create_response_from_buffer(reply->used, reply->bytes, MHD_RESPMEM_PERSISTENT));
 }
 
 static void on_answer(void *context, const struct remote_answer *answer) {

@@ -18,9 +18,10 @@ uint64_t checkpoint_interval(const struct engine *engine) {
   return interval;
 }
 
-/* Chooses the checkpoint of a full list that is missed least.  The first and the last one stay, if
- * there are others.  Gaps may grow with the square root of their age: recent changes are undone
- * most often, but going back a long way must not meet a gap as long as the whole history. */
+/* Chooses the checkpoint of a full list that is missed least.  The first, the pinned and the last
+ * one stay, if there are others.  Gaps may grow with the square root of their age: recent changes
+ * are undone most often, but going back a long way must not meet a gap as long as the whole
+ * history. */
 static unsigned least_useful(const struct checkpoint_list *list, uint64_t work) {
   unsigned chosen = list->count - 1;
   double least = 0;
@@ -28,7 +29,7 @@ static unsigned least_useful(const struct checkpoint_list *list, uint64_t work) 
     uint64_t next = list->items[i + 1].point.work;
     double gap = (double)(next - list->items[i - 1].point.work);
     double loss = gap * gap / (double)(work - next + 1);
-    if (i == 1 || loss < least) {
+    if (i != list->pinned && (chosen == list->count - 1 || loss < least)) {
       chosen = i;
       least = loss;
     }
@@ -64,9 +65,30 @@ bool checkpoint_list_add(struct checkpoint_list *list, struct engine *engine,
   added.point = point;
   if (place == list->count)
     list->count++;
+  if (place < list->pinned)
+    list->pinned--;
   memmove(&list->items[place], &list->items[place + 1], (list->count - 1 - place) * sizeof added);
   list->items[list->count - 1] = added;
   return true;
+}
+
+bool checkpoint_list_pin(struct checkpoint_list *list, struct engine *engine,
+                         struct history_point point) {
+  assert(list->pinned == 0 && list->capacity > 2);
+  if (list->count > 1)
+    list->count--;
+  if (!checkpoint_list_add(list, engine, point))
+    return false;
+  list->pinned = list->count - 1;
+  return true;
+}
+
+void checkpoint_list_drop_to_pinned(struct checkpoint_list *list) {
+  for (; list->pinned > 0; list->pinned--) {
+    struct world_checkpoint dropped = list->items[0];
+    memmove(&list->items[0], &list->items[1], --list->count * sizeof dropped);
+    list->items[list->count] = dropped;
+  }
 }
 
 static bool is_later(struct history_point a, struct history_point b) {
@@ -76,6 +98,7 @@ static bool is_later(struct history_point a, struct history_point b) {
 void checkpoint_list_cut(struct checkpoint_list *list, struct history_point point) {
   while (is_later(checkpoint_list_last(list)->point, point))
     list->count--;
+  assert(list->pinned < list->count);
 }
 
 void checkpoint_list_keep_last(struct checkpoint_list *list) {

@@ -21,6 +21,7 @@ struct world_checkpoint {
 struct checkpoint_list {
   struct world_checkpoint items[WORLD_CHECKPOINTS_MAX];
   unsigned count, capacity;
+  unsigned pinned; /* the place of one that no other replaces, as none replaces the first; or 0 */
   struct world_companion companion;
 };
 
@@ -33,6 +34,14 @@ uint64_t checkpoint_interval(const struct engine *engine);
 /* Returns false, and leaves the list as it was, if memory runs out. */
 bool checkpoint_list_add(struct checkpoint_list *list, struct engine *engine,
                          struct history_point point);
+
+/* Adds a checkpoint and pins it.  It takes the place of the last one, unless that is the first, so
+ * that it rarely needs new memory.  Returns false if memory runs out. */
+bool checkpoint_list_pin(struct checkpoint_list *list, struct engine *engine,
+                         struct history_point point);
+
+/* Drops the checkpoints before the pinned one, which becomes the first. */
+void checkpoint_list_drop_to_pinned(struct checkpoint_list *list);
 
 /* Drops the checkpoints that are later than `point`. */
 void checkpoint_list_cut(struct checkpoint_list *list, struct history_point point);

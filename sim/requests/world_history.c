@@ -27,6 +27,7 @@ struct logged_change {
 struct mark {
   size_t position;
   struct history_point point;
+  uint64_t bytes; /* the history's at that point */
 };
 
 struct world_history {
@@ -39,6 +40,10 @@ struct world_history {
   size_t change_limit; /* see world_history_limit(); 0: none */
   bool incomplete;     /* the log does not lead to the present, only to the marks */
   bool replays;
+  /* For world_history_keep_within() */
+  uint64_t bytes;    /* with those that are forgotten */
+  size_t newer_half; /* the index of its first mark, at the pinned checkpoint; 0 if there is none */
+  bool has_forgotten;
 };
 
 static struct history_point point_after(const struct world *world, size_t changes) {
@@ -85,6 +90,7 @@ static void *log_change(struct world *world, world_action *action, size_t size) 
                              .arguments = arguments};
   history->change_count++;
   history->change_work += CHANGE_WORK + size / BYTES_PER_WORK;
+  history->bytes += sizeof *changes + size;
   return arguments;
 }
 
@@ -251,7 +257,8 @@ bool world_history_mark(struct world *world, size_t position) {
   if (marks == NULL)
     return false;
   history->marks = marks;
-  marks[history->mark_count++] = (struct mark){position, point_after(world, history->change_count)};
+  marks[history->mark_count++] =
+      (struct mark){position, point_after(world, history->change_count), history->bytes};
   return true;
 }
 
@@ -266,6 +273,56 @@ void world_history_erase_note(struct world *world, size_t position) {
   change->action = NULL;
   checkpoint_list_cut(&history->checkpoints, change->before);
   history->incomplete = true;
+}
+
+/* --- forgetting --- */
+
+void world_history_count_bytes(struct world *world, size_t size) {
+  if (world->history != NULL)
+    world->history->bytes += size;
+}
+
+/* Every point counts the changes from the start of the log, which moves. */
+static void forget_older_half(struct world_history *history) {
+  struct checkpoint_list *checkpoints = &history->checkpoints;
+  checkpoint_list_drop_to_pinned(checkpoints);
+  size_t forgotten = checkpoints->items[0].point.changes;
+  for (unsigned i = 0; i < checkpoints->count; i++)
+    checkpoints->items[i].point.changes -= forgotten;
+  for (size_t i = 0; i < forgotten; i++)
+    free(history->changes[i].arguments);
+  history->change_count -= forgotten;
+  for (size_t i = 0; i < history->change_count; i++) {
+    struct logged_change *change = &history->changes[i];
+    *change = change[forgotten];
+    change->before.changes = i;
+    change->line_end.changes = i + 1;
+  }
+  history->mark_count -= history->newer_half;
+  for (size_t i = 0; i < history->mark_count; i++) {
+    history->marks[i] = history->marks[i + history->newer_half];
+    history->marks[i].point.changes -= forgotten;
+  }
+  history->newer_half = 0;
+  history->has_forgotten = true;
+}
+
+/* A replay needs a checkpoint to start from, so one is pinned where the newer half begins. */
+size_t world_history_keep_within(struct world *world, struct history_span limit) {
+  struct world_history *history = world->history;
+  assert(history != NULL && history->mark_count > history->newer_half);
+  assert(limit.marks >= 2 && limit.bytes >= 2);
+  size_t marks = history->mark_count - 1 - history->newer_half;
+  uint64_t bytes = history->bytes - history->marks[history->newer_half].bytes;
+  if (marks < limit.marks / 2 && bytes < limit.bytes / 2)
+    return WORLD_NO_POSITION;
+  bool forgets = history->newer_half > 0;
+  if (forgets)
+    forget_older_half(history);
+  if (checkpoint_list_pin(&history->checkpoints, world->engine,
+                          point_after(world, history->change_count)))
+    history->newer_half = history->mark_count - 1;
+  return forgets ? history->marks[0].position : WORLD_NO_POSITION;
 }
 
 /* --- beginning and end --- */
@@ -395,6 +452,9 @@ size_t world_history_go_back(struct world *world, size_t position) {
   bool changed = history->incomplete || now.changes != goal.changes ||
                  now.instants != goal.instants || now.time != goal.time;
   history->mark_count = (size_t)(mark - history->marks) + 1;
+  history->bytes = mark->bytes;
+  if (history->newer_half >= history->mark_count)
+    history->newer_half = history->checkpoints.pinned = 0;
   checkpoint_list_cut(&history->checkpoints, goal);
   bool arrived = !changed || return_to(world, goal);
   engine_look_from(world->engine, CLUSTER_NONE);
@@ -412,7 +472,8 @@ bool world_history_replays(const struct world *world) {
 
 bool world_history_is_whole(const struct world *world) {
   const struct world_history *history = world->history;
-  return history != NULL && history->checkpoints.capacity > 1 && !history->incomplete;
+  return history != NULL && history->checkpoints.capacity > 1 && !history->incomplete &&
+         !history->has_forgotten;
 }
 
 struct world *world_history_beginning(const struct world *world) {

@@ -31,6 +31,20 @@ bool world_history_begin(struct world *world, size_t position, unsigned checkpoi
  * and goes on with one checkpoint. */
 void world_history_limit(struct world *world, size_t changes);
 
+/* An amount of history. */
+struct history_span {
+  size_t marks;
+  uint64_t bytes; /* of the log, and those of world_history_count_bytes() */
+};
+
+/* Keeps the history within about `limit`: when it has reached one of the two amounts, it forgets
+ * its older half.  Call this after each world_history_mark().  Returns the earliest position that
+ * is left, or WORLD_NO_POSITION if nothing was forgotten now. */
+size_t world_history_keep_within(struct world *world, struct history_span limit);
+
+/* Counts memory that the owner keeps for the last mark, and frees when that is forgotten. */
+void world_history_count_bytes(struct world *world, size_t size);
+
 void world_history_end(struct world *world);
 bool world_has_history(const struct world *world);
 

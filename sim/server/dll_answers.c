@@ -2,6 +2,7 @@
  * needs no library. */
 #include "model/resources/resource.h"
 #include "sim/server/dll_state.h"
+#include "sim/server/server_undo.h"
 #include <string.h>
 
 /* Another version may replay the entry when the resource is in another state. */
@@ -41,6 +42,7 @@ void dll_answer(struct server *server, const struct dll_task *task, enum dll_ans
                                       .node = cluster_name(cluster, OBJECT_NODE, task->node),
                                       .answer = answer,
                                       .value = delay};
+  server_mark(server, server->entry_count);
   (void)server_record(server, &server->own, entry);
   uint64_t timer = give(server, task->node, task->instance->index, &entry);
   task->instance->answered_timer = answer < DLL_HOST_ENDED ? timer : 0;

@@ -2,7 +2,7 @@
 #include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/program_version.h"
 #include "sim/server/hex.h"
-#include "sim/server/server_state.h"
+#include "sim/server/server_undo.h"
 #include "sim/text/json_error.h"
 #include "sim/text/json_limits.h"
 #include <stdio.h>
@@ -126,6 +126,14 @@ static bool get_entry(struct journal_replay *replay, const json_t *object,
   return entry->kind == ENTRY_END || get_writer(replay, object);
 }
 
+/* A replay must reach back at least as far as its server did, for an `undo`.  It has up to twice as
+ * many marks, because of entries such as `abandon`, and keeps only half of its limit for certain.
+ * Another version may have kept everything. */
+static struct history_span limit_of_replay(const struct journal_replay *replay) {
+  return (struct history_span){.marks = replay->by_times ? SIZE_MAX : 5 * SERVER_KEPT_ENTRIES,
+                               .bytes = UINT64_MAX};
+}
+
 static bool begin(struct journal_replay *replay, const struct journal_entry *entry) {
   struct remote_answer answer;
   bool needs_database = entry->size == 0;
@@ -149,6 +157,7 @@ static bool begin(struct journal_replay *replay, const struct journal_entry *ent
   if (replay->server == NULL)
     return false;
   replay->server->replaying = true;
+  replay->server->history_limit = limit_of_replay(replay);
   return replay->by_times || world_digest(server_world(replay->server)) == entry->value ||
          fail(replay, needs_database
                           ? "the database is not in the state that the server began with"

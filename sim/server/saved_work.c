@@ -6,6 +6,8 @@
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/session_file.h"
 #include "sim/server/dll_state.h"
+#include "sim/server/server_undo.h"
+#include <stdlib.h>
 #include <string.h>
 
 #define OTHER_WAYS                                                                                 \
@@ -97,6 +99,10 @@ void server_save(struct server *server, struct remote_answer *answer) {
   if (server_dlls_refuse(server, "save",
                          "a scenario cannot contain the answers of a DLL; " OTHER_WAYS, answer))
     return;
+  if (!server_knows_work(server)) {
+    server_refuse_forgotten("save", "; " OTHER_WAYS, answer);
+    return;
+  }
   bool ok = server_work(server, &work);
   while (i < work.count && fits_a_scenario(&work.items[i]))
     i++;
@@ -115,5 +121,5 @@ void server_save(struct server *server, struct remote_answer *answer) {
                        remote_function(work.items[i].function).name);
   else
     write_scenario(server, &work, answer);
-  server_entries_cut(&work, 0);
+  free(work.items);
 }

@@ -353,6 +353,7 @@ struct server *server_open(const struct server_options *options, struct remote_a
                             .clock = options->clock,
                             .next_lease = (options->first_lease >> 1) + 1,
                             .busy_period = 1,
+                            .history_limit = {SERVER_KEPT_ENTRIES, SERVER_KEPT_BYTES},
                             .uncommitted = true};
   cluster_handles_serve(&server->own.handles);
   bool continues =
@@ -420,7 +421,7 @@ void server_close(struct server *server) {
     server_snapshot_free(server->snapshots);
     server->snapshots = next;
   }
-  server_entries_cut(&server->history, 0);
+  entry_chain_drop_from(&server->history.entries, 0);
   server_snapshot_free(server->beginning);
   live_story_free(server->story);
   world_destroy(server->world);

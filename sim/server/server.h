@@ -26,10 +26,14 @@ struct server_clock {
   "slept, virtual, real, paused, watch, or 2x to 100000x with or without watch:"
 bool server_clock_parse(const char *name, struct server_clock *clock);
 
+/* Except in a lab, a server keeps about this much of what its clients did. */
+enum { SERVER_KEPT_ENTRIES = 100000, SERVER_KEPT_BYTES = 40 << 20 };
+
 struct journal_line {
   uint64_t number;
   const char *json;      /* one object, without a line end */
   bool replaces_cluster; /* a load, restore or reset */
+  bool is_of_lab;
 };
 
 struct server_options {

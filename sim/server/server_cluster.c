@@ -62,9 +62,9 @@ void server_begin(struct server *server) {
 /* Lines that waited at the moment before the change are not resumed. */
 static void undo(struct server *server) {
   disconnect_clients(server);
-  struct journal_entry *change = server_last_change(server);
-  server_take_back(server, change);
-  begin_generation(server, change->steps, server_keeps_command(server));
+  uint64_t steps = server_last_change(server)->steps;
+  server_take_back(server);
+  begin_generation(server, steps, server->command_count > 0);
 }
 
 /* --- snapshots --- */
@@ -129,6 +129,8 @@ void server_change_cluster(struct server *server, const struct server_client *cl
     take_snapshot(server, text, answer);
   else if (kind == ENTRY_RESTORE && snapshot == NULL)
     remote_answer_fail(answer, WIN32_SUCCESS, "there is no snapshot '%s'", text);
+  else if (kind == ENTRY_UNDO && change == NULL && server->history.has_forgotten)
+    server_refuse_forgotten("undo", "; 'reset' and 'restore' still work", answer);
   else if (kind == ENTRY_UNDO && change == NULL)
     remote_answer_fail(answer, WIN32_SUCCESS,
                        "nothing to undo since the cluster was loaded, reset or restored");

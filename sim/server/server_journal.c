@@ -4,70 +4,64 @@
 #include "sim/server/server_undo.h"
 #include "sim/text/growing_array.h"
 #include <inttypes.h>
-#include <stdlib.h>
-#include <string.h>
 
-void server_entries_cut(struct server_entries *entries, size_t count) {
-  while (entries->count > count)
-    free((char *)entries->items[--entries->count].text);
-  if (count > 0)
-    return;
-  free(entries->items);
-  *entries = (struct server_entries){0};
-}
-
-static bool add_copy(struct server_entries *entries, struct journal_entry entry) {
-  struct journal_entry *grown = array_with_one_more(entries->items, entries->count, sizeof *grown);
-  if (grown == NULL)
-    return false;
-  entries->items = grown;
-  char *text = calloc(1, entry.size + 1);
-  if (text == NULL)
-    return false;
-  if (entry.size > 0)
-    memcpy(text, entry.text, entry.size);
-  entry.text = text;
-  entry.lab = NULL;
-  entries->items[entries->count++] = entry;
-  return true;
-}
-
-void server_remember(struct server *server, const struct journal_entry *entry) {
-  enum entry_kind kind = entry->kind;
-  bool acts =
-      kind == ENTRY_CALL || kind == ENTRY_LINE || kind == ENTRY_SLEEP || kind == ENTRY_ABANDON;
-  bool is_heard = server_attempt(server) != NULL && (kind == ENTRY_AWAIT || kind == ENTRY_READ);
-  if ((acts || is_heard) && !add_copy(&server->history, *entry))
-    server_fail(server, "out of memory for the journal");
-}
-
-struct journal_entry *server_find_entry(const struct server *server, uint64_t number) {
-  size_t i = server->history.count;
-  while (i > 0 && server->history.items[i - 1].number > number)
-    i--;
-  return i > 0 && server->history.items[i - 1].number == number ? &server->history.items[i - 1]
-                                                                : NULL;
+const struct journal_entry *server_find_entry(const struct server *server, uint64_t number) {
+  const struct chained_entry *found = entry_chain_find(&server->history.entries, number);
+  return found != NULL && found->entry.number == number ? &found->entry : NULL;
 }
 
 void server_note_end_of_line(struct server *server, uint64_t entry) {
-  struct journal_entry *line = server_find_entry(server, entry);
+  if (server_find_entry(server, entry) == NULL)
+    return;
+  struct chained_entry *line = entry_chain_own(&server->history.entries, entry);
   if (line != NULL)
-    line->ended = world_now(server->world);
+    line->entry.ended = world_now(server->world);
+  else
+    server_fail(server, "out of memory for the journal");
+}
+
+bool server_knows_work(const struct server *server) {
+  return !server->history.has_forgotten && !server->base->history.has_forgotten;
+}
+
+static bool add_to_work(struct server_entries *work, struct journal_entry entry) {
+  struct journal_entry *grown = array_with_one_more(work->items, work->count, sizeof *grown);
+  if (grown == NULL)
+    return false;
+  work->items = grown;
+  work->items[work->count++] = entry;
+  return true;
+}
+
+/* Adds what has led from `base` to the world and its steps, with the latest entry first. */
+static bool add_backwards(struct server_entries *work, const struct server_snapshot *base,
+                          const struct server_history *history, const struct world *world,
+                          uint64_t steps) {
+  bool ok = add_to_work(
+      work, (struct journal_entry){
+                .kind = ENTRY_UNDONE, .text = "", .time = world_now(world), .steps = steps});
+  for (const struct chained_entry *at = history->entries.last; ok && at != NULL;
+       at = at->previous) {
+    struct journal_entry entry = at->entry;
+    entry.steps += base != NULL ? base->steps : 0;
+    ok = add_to_work(work, entry);
+  }
+  return ok;
 }
 
 bool server_work(const struct server *server, struct server_entries *work) {
-  const struct server_snapshot *base = server->base;
-  bool ok = true;
-  for (size_t i = 0; ok && i < base->work.count; i++)
-    ok = add_copy(work, base->work.items[i]);
-  for (size_t i = 0; ok && i < server->history.count; i++) {
-    struct journal_entry entry = server->history.items[i];
-    entry.steps += base->steps;
-    ok = add_copy(work, entry);
+  assert(server_knows_work(server));
+  bool ok = add_backwards(work, server->base, &server->history, server->world,
+                          server->base->steps + server->steps);
+  for (const struct server_snapshot *at = server_restored(server); ok && at != NULL;
+       at = at->parent)
+    ok = add_backwards(work, at->parent, &at->history, at->world, at->steps);
+  for (size_t i = 0; i < work->count / 2; i++) {
+    struct journal_entry later = work->items[i];
+    work->items[i] = work->items[work->count - 1 - i];
+    work->items[work->count - 1 - i] = later;
   }
-  return ok && add_copy(work, (struct journal_entry){.kind = ENTRY_UNDONE,
-                                                     .time = world_now(server->world),
-                                                     .steps = base->steps + server->steps});
+  return ok;
 }
 
 uint64_t server_record(struct server *server, const struct server_client *client,
@@ -87,7 +81,8 @@ uint64_t server_record(struct server *server, const struct server_client *client
                                     .json = text_get(&json),
                                     .replaces_cluster = entry.kind == ENTRY_LOAD ||
                                                         entry.kind == ENTRY_RESTORE ||
-                                                        entry.kind == ENTRY_RESET};
+                                                        entry.kind == ENTRY_RESET,
+                                    .is_of_lab = server_has_lab(server)};
   if (json.failed || !server->options.journal(server->options.context, &line))
     server_fail(server, "the journal could not be written");
   text_free(&json);

@@ -49,7 +49,7 @@ void server_snapshot_free(struct server_snapshot *snapshot) {
     free(origin);
   }
   world_destroy(snapshot->world);
-  server_entries_cut(&snapshot->work, 0);
+  entry_chain_drop_from(&snapshot->history.entries, 0);
   free(snapshot->seen);
   free(snapshot);
 }
@@ -73,6 +73,10 @@ struct server_snapshot *server_snapshot_of(struct world *world) {
   return snapshot;
 }
 
+const struct server_snapshot *server_restored(const struct server *server) {
+  return server->base != server->beginning ? server->base : NULL;
+}
+
 struct server_snapshot *server_snapshot_now(struct server *server, const char *name) {
   const struct lab_attempt *attempt = server_attempt(server);
   struct server_snapshot *snapshot = calloc(1, sizeof *snapshot + strlen(name) + 1);
@@ -81,11 +85,14 @@ struct server_snapshot *server_snapshot_now(struct server *server, const char *n
   memcpy(snapshot->name, name, strlen(name) + 1);
   snapshot->origin = server->base->origin;
   snapshot->origin->users++;
+  snapshot->parent = server_restored(server);
+  snapshot->history.has_forgotten = !server_knows_work(server);
+  if (!snapshot->history.has_forgotten)
+    snapshot->history.entries = entry_chain_share(&server->history.entries);
   snapshot->steps = server->base->steps + server->steps;
   snapshot->world = world_copy(server_world(server));
   snapshot->seen = attempt != NULL ? lab_attempt_remember(attempt) : NULL;
-  if (snapshot->world != NULL && (attempt == NULL || snapshot->seen != NULL) &&
-      server_work(server, &snapshot->work))
+  if (snapshot->world != NULL && (attempt == NULL || snapshot->seen != NULL))
     return snapshot;
   server_snapshot_free(snapshot);
   return NULL;

@@ -4,13 +4,14 @@
 #include "sim/clusapi/cluster_handles.h"
 #include "sim/labs/lab_help.h"
 #include "sim/requests/world_deeds.h"
+#include "sim/requests/world_history.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/others_turn.h"
 #include "sim/scenario/language/gap_record.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/transcript.h"
-#include "sim/server/journal_entry.h"
+#include "sim/server/entry_chain.h"
 #include "sim/server/server.h"
 #include "sim/story/live_story.h"
 
@@ -62,10 +63,16 @@ struct server_wait {
   void (*end)(struct server *server, struct server_wait *wait, enum wait_end end);
 };
 
-/* The entries own their texts. */
+/* The texts belong to the server, and are valid until its next request. */
 struct server_entries {
   struct journal_entry *items;
   size_t count;
+};
+
+/* What clients have done since the cluster last returned to a state. */
+struct server_history {
+  struct entry_chain entries;
+  bool has_forgotten; /* the earliest entries are missing */
 };
 
 /* What a cluster was built from.  The snapshots that descend from it share it. */
@@ -80,9 +87,10 @@ struct server_snapshot {
   struct server_snapshot *next;
   struct world *world;
   struct server_origin *origin;
-  struct lab_history *seen;   /* by the lab's checks */
-  struct server_entries work; /* leads here from the origin, and counts steps from there */
-  uint64_t steps;
+  struct lab_history *seen;             /* by the lab's checks */
+  const struct server_snapshot *parent; /* NULL if the history starts at a beginning */
+  struct server_history history; /* leads here from there; without entries if some are forgotten */
+  uint64_t steps;                /* since the origin */
   char name[];
 };
 
@@ -134,8 +142,10 @@ struct server {
   /* The journal */
   uint64_t entry_count;
   const struct server_snapshot *base; /* the state that the cluster last returned to */
-  struct server_entries history;      /* since then, for `undo` */
-  bool replaying;                     /* requests come from entries, and make none */
+  struct server_history history;      /* since then, for `undo` */
+  uint64_t command_count;             /* the lines and calls since then that were not undone */
+  struct history_span history_limit;
+  bool replaying; /* requests come from entries, and make none */
 };
 
 /* --- server.c --- */
@@ -229,6 +239,9 @@ struct server_snapshot *server_snapshot_of(struct world *world);
 struct server_snapshot *server_snapshot_now(struct server *server, const char *name);
 void server_snapshot_free(struct server_snapshot *snapshot);
 
+/* The snapshot that the cluster last returned to, or NULL if that state is the beginning. */
+const struct server_snapshot *server_restored(const struct server *server);
+
 /* The commands that built the cluster are the first `count` of the file. */
 const struct scenario_file *server_origin_file(const struct server_origin *origin, size_t *count);
 
@@ -289,17 +302,16 @@ void server_submit(struct server *server, const char *trainee, struct remote_ans
 /* Adds an entry at the present position.  Returns its number, or 0 in a replay. */
 uint64_t server_record(struct server *server, const struct server_client *client,
                        struct journal_entry entry);
-void server_remember(struct server *server, const struct journal_entry *entry);
 
 /* Returns NULL if the entry is not in the history. */
-struct journal_entry *server_find_entry(const struct server *server, uint64_t number);
+const struct journal_entry *server_find_entry(const struct server *server, uint64_t number);
 void server_note_end_of_line(struct server *server, uint64_t entry);
 
-/* Keeps the first `count` entries.  With 0 the list is freed. */
-void server_entries_cut(struct server_entries *entries, size_t count);
+/* Whether the server still knows all that leads from the origin to the present. */
+bool server_knows_work(const struct server *server);
 
-/* Fills an empty list with all that leads from the origin to the present, where an ENTRY_UNDONE
- * ends it.  Returns false if memory runs out. */
+/* Fills an empty list with that, and ends it with an ENTRY_UNDONE.  Returns false if memory runs
+ * out.  Free the items in either case. */
 bool server_work(const struct server *server, struct server_entries *work);
 
 /* Does again what an entry says.  Returns false and sets the answer's error on failure. */

@@ -101,7 +101,7 @@ void server_submit(struct server *server, const char *trainee, struct remote_ans
     free((char *)writer.commands[--writer.count].text);
   free(writer.commands);
   free(writer.entries);
-  server_entries_cut(&work, 0);
+  free(work.items);
 }
 
 /* --- reading --- */

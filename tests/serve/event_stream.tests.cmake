@@ -1,5 +1,5 @@
 if(MICROHTTPD_FOUND AND JANSSON_FOUND)
-  add_executable(event_stream_test serve/event_stream_test.c)
+  add_executable(event_stream_test serve/event_stream_test.c serve/journal_buffer_test.c)
   target_link_libraries(event_stream_test PRIVATE wsfcsim-http PkgConfig::CRITERION)
   add_test(NAME event_stream_test COMMAND event_stream_test)
   set_tests_properties(event_stream_test PROPERTIES LABELS "quick")

@@ -1,4 +1,5 @@
-add_executable(server_core_test serve/server_core_test.c serve/watched_clock_test.c)
+add_executable(server_core_test serve/server_core_test.c serve/watched_clock_test.c serve/forgetting_test.c
+  serve/story_tracks_test.c)
 target_link_libraries(server_core_test PRIVATE wsfcsim-server PkgConfig::CRITERION)
 if(JANSSON_FOUND)
   target_compile_definitions(server_core_test PRIVATE WSFCSIM_JANSSON)

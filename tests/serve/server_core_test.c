@@ -396,6 +396,8 @@ static void end_and_repeat_the_work(const char *scenario) {
   struct server_entries work = {0};
   struct remote_answer answer;
   cr_assert(server_work(server, &work));
+  /* The texts of the work must outlast the server. */
+  struct entry_chain texts = entry_chain_share(&server->history.entries);
   uint64_t state = state_and_grade();
   end();
   server = server_open(
@@ -406,7 +408,8 @@ static void end_and_repeat_the_work(const char *scenario) {
     cr_assert(server_apply(server, &work.items[i], &answer), "%s", answer.line.error);
   cr_assert_eq(state_and_grade(), state);
   remote_answer_free(&answer);
-  server_entries_cut(&work, 0);
+  free(work.items);
+  entry_chain_drop_from(&texts, 0);
   server_close(server);
 }
 
@@ -453,11 +456,11 @@ Test(server, undo_returns_to_the_moment_before_each_change_of_a_long_race) {
       server_abandon(server, &client->receiver);
     if (draw % 16 == 0)
       send_invalid_line(client);
-    size_t entries = server->history.count;
+    uint64_t latest = server->entry_count - 1;
     before[count].client = client;
     before[count].state = state_and_grade();
     make_change(client, draw / 16);
-    count += server->history.count > entries;
+    count += entry_chain_find(&server->history.entries, latest) != server->history.entries.last;
     pass((seed >> 33) % 400000);
     for (int undos = i == TURNS - 50 ? 200 : draw % 64 == 1; undos > 0 && count > 0; undos--) {
       client = before[--count].client;

@@ -134,7 +134,7 @@ static void pass(uint64_t duration) {
   (void)server_run(server);
 }
 
-static const char *line(struct client *client, const char *text) {
+static inline const char *line(struct client *client, const char *text) {
   send_line(client, text);
   for (int i = 0; i < 100 && !client->answered; i++)
     pass(i == 0 ? 0 : 50000);
@@ -142,12 +142,12 @@ static const char *line(struct client *client, const char *text) {
   return client->text;
 }
 
-static const char *ask(struct client *client, enum remote_request kind, const char *text) {
+static inline const char *ask(struct client *client, enum remote_request kind, const char *text) {
   server_request(server, client->own, kind, 0, text, &client->receiver);
   return client->text;
 }
 
-static uint64_t now(void) {
+static inline uint64_t now(void) {
   return world_now(server_world(server));
 }
 

@@ -402,7 +402,7 @@ static int serve_to_end(struct serve *serve, const char **command) {
   if (serve->journal != NULL && serve->journal != stdout && serve->journal != stderr)
     (void)fclose(serve->journal); /* every entry was flushed */
   text_free(&serve->first_entries);
-  text_free(&serve->entries.lines);
+  journal_buffer_free(&serve->entries);
   text_free(&serve->variables);
   return result;
 }
