@@ -1,9 +1,11 @@
 #include "sim/http/journal_buffer.h"
 #include "sim/text/json_writer.h"
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
 static char **line_at(const struct journal_buffer *buffer, uint64_t number) {
+  assert(buffer->capacity > 0);
   return &buffer->lines[number % buffer->capacity];
 }
 

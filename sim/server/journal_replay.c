@@ -130,8 +130,8 @@ static bool get_entry(struct journal_replay *replay, const json_t *object,
  * many marks, because of entries such as `abandon`, and keeps only half of its limit for certain.
  * Another version may have kept everything. */
 static struct history_span limit_of_replay(const struct journal_replay *replay) {
-  return (struct history_span){.marks = replay->by_times ? SIZE_MAX : 5 * SERVER_KEPT_ENTRIES,
-                               .bytes = UINT64_MAX};
+  return (struct history_span){
+      .marks = replay->by_times ? SIZE_MAX : (size_t)5 * SERVER_KEPT_ENTRIES, .bytes = UINT64_MAX};
 }
 
 static bool begin(struct journal_replay *replay, const struct journal_entry *entry) {

@@ -78,14 +78,14 @@ Test(forgetting, what_needs_forgotten_changes_is_refused_until_a_reset) {
 }
 
 Test(forgetting, undo_returns_to_each_change_that_is_kept) {
-  enum { TURNS = 1500, LONG_HALF = 300 };
+  enum { TURNS = 1500, LIMIT = 600 };
   static const char *const lines[] = {
       "Move-ClusterVirtualMachineRole V B", "advance 3s", "Get-ClusterGroup | Stop-ClusterGroup",
       "Get-ClusterGroup | Start-ClusterGroup", "Move-ClusterVirtualMachineRole V A"};
   static uint64_t before[TURNS];
   size_t count = 0;
   begin_with_limit(TWO_NODES, UINT64_MAX);
-  server->history_limit.marks = 2 * LONG_HALF;
+  server->history_limit.marks = LIMIT;
   for (uint64_t i = 0, seed = 1; i < TURNS; i++) {
     seed = seed * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
     before[count] = world_digest(server_world(server));
@@ -95,7 +95,7 @@ Test(forgetting, undo_returns_to_each_change_that_is_kept) {
     size_t undos = i == TURNS - 1 ? count : (seed >> 40) % 50 == 0 ? (seed >> 20) % 30 : 0;
     for (; undos > 0 && count > 0 && *line(a, "undo") == '\0'; undos--)
       cr_assert_eq(world_digest(server_world(server)), before[--count], "turn %d", (int)i);
-    cr_assert_leq(entries_kept(), 2 * LONG_HALF + 1);
+    cr_assert_leq(entries_kept(), LIMIT + 1);
   }
   expect_refusal(a->text, FORGOTTEN);
   end();

@@ -249,21 +249,21 @@ Test(world_history, one_checkpoint_keeps_only_the_recent_log) {
 
 /* Each half is long enough to fill the list of checkpoints. */
 Test(world_history, a_limited_history_returns_to_the_earliest_mark_that_it_keeps) {
-  enum { HALF = 6000 };
-  const struct history_span limit = {.marks = 2 * HALF, .bytes = UINT64_MAX};
+  enum { HALF = 6000, LIMIT = 2 * HALF, LAST = 5 * HALF + HALF / 2 };
+  const struct history_span limit = {.marks = LIMIT, .bytes = UINT64_MAX};
   struct session *session = open_session(NULL);
   struct world *world = session_observed_world(session);
   size_t earliest = 0;
   cr_assert(world_history_begin(world, 0, WORLD_CHECKPOINTS_MAX, NULL));
-  for (size_t i = 1; i <= 5 * HALF + HALF / 2; i++) {
+  for (size_t i = 1; i <= LAST; i++) {
     world_set_sender_limit(world, i);
     check_row(i, world_history_mark(world, i));
     size_t left = world_history_keep_within(world, limit);
     check_row(i, left == (i % HALF == 0 && i > HALF ? i - HALF : WORLD_NO_POSITION));
-    check_row(i, world_history_is_whole(world) == (i < 2 * HALF));
+    check_row(i, world_history_is_whole(world) == (i < LIMIT));
     earliest = left != WORLD_NO_POSITION ? left : earliest;
   }
-  for (size_t i = 5 * HALF + HALF / 2; i >= earliest; i -= HALF / 4) {
+  for (size_t i = LAST; i >= earliest; i -= HALF / 4) {
     check_row(i, world_history_go_back(world, i) == i);
     check_row(i, world->engine->sender_limit == i);
   }
