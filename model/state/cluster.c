@@ -218,18 +218,19 @@ static void copy_names(unsigned char *to, const unsigned char *from, size_t size
       memcpy(to + at, from + at, slot);
 }
 
-static void copy_used(struct cluster *to, const struct cluster *from, int kind) {
+static void copy_used(struct cluster *to, const struct cluster *from, int kind, bool with_names) {
   struct used used[USED_ARRAYS];
   const struct used *names = &used[USED_ARRAYS - 1];
   find_used(from, kind, used);
   for (int i = 0; i < USED_ARRAYS - 1; i++)
     memcpy((unsigned char *)to + used[i].at, (const unsigned char *)from + used[i].at,
            used[i].size);
-  copy_names((unsigned char *)to + names->at, (const unsigned char *)from + names->at, names->size,
-             name_bytes[kind]);
+  if (with_names)
+    copy_names((unsigned char *)to + names->at, (const unsigned char *)from + names->at,
+               names->size, name_bytes[kind]);
 }
 
-void cluster_copy(struct cluster *to, const struct cluster *from) {
+static void copy_cluster(struct cluster *to, const struct cluster *from, bool with_texts) {
   assert(to != NULL && from != NULL && to != from);
   if (!from->sparse) {
     memcpy(to, from, from->size);
@@ -238,7 +239,15 @@ void cluster_copy(struct cluster *to, const struct cluster *from) {
   memcpy(to, from, sizeof *from);
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
     if (from->count[kind] > 0)
-      copy_used(to, from, kind);
+      copy_used(to, from, kind, with_texts || kind != OBJECT_TEXT);
+}
+
+void cluster_copy(struct cluster *to, const struct cluster *from) {
+  copy_cluster(to, from, true);
+}
+
+void cluster_copy_without_texts(struct cluster *to, const struct cluster *from) {
+  copy_cluster(to, from, false);
 }
 
 void cluster_copy_hardware(struct cluster *to, const struct cluster *from) {
@@ -246,7 +255,7 @@ void cluster_copy_hardware(struct cluster *to, const struct cluster *from) {
     to->count[kind] = from->count[kind];
     to->deleted[kind] = from->deleted[kind];
     to->buckets[kind] = from->buckets[kind];
-    copy_used(to, from, kind);
+    copy_used(to, from, kind, true);
   }
 }
 
@@ -470,6 +479,11 @@ void cluster_rename(struct cluster *cluster, enum object_kind kind, uint32_t ind
 void cluster_rename_property(struct cluster *cluster, uint32_t index, const char *name) {
   assert(index < cluster->count[OBJECT_PROPERTY]);
   set_name(cluster, OBJECT_PROPERTY, index, name);
+}
+
+void cluster_put_back_text(struct cluster *cluster, uint32_t index, const char *text) {
+  assert(index < cluster->count[OBJECT_TEXT]);
+  set_name(cluster, OBJECT_TEXT, index, text);
 }
 
 uint32_t cluster_find(const struct cluster *cluster, enum object_kind kind, const char *name) {

@@ -370,6 +370,11 @@ struct cluster *model_init_sparse(void *memory, size_t size,
 /* Copies a cluster into a block of the same size. */
 void cluster_copy(struct cluster *to, const struct cluster *from);
 
+/* The same, but the copy may lack the names of OBJECT_TEXT.  It can only be copied again, and
+ * needs cluster_put_back_text() for each of them before any other use. */
+void cluster_copy_without_texts(struct cluster *to, const struct cluster *from);
+void cluster_put_back_text(struct cluster *cluster, uint32_t index, const char *text);
+
 /* Replaces the hardware of a cluster with that of another one of the same limits. */
 void cluster_copy_hardware(struct cluster *to, const struct cluster *from);
 

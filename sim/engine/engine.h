@@ -152,6 +152,9 @@ void engine_destroy(struct engine *engine);
  * several views, copies of the configuration or cautions; `to` is then as it was. */
 bool engine_copy(struct engine *to, const struct engine *from);
 
+/* The same, with cluster_copy_without_texts() for view 0. */
+bool engine_copy_without_texts(struct engine *to, const struct engine *from);
+
 void engine_observe(struct engine *engine, const struct observer *observer);
 void engine_forget_observer(struct engine *engine, const void *context);
 

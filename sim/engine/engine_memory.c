@@ -168,19 +168,22 @@ static void copy_disk_flows(struct engine *to, const struct engine *from) {
          LINKS_PER_HOST * sizeof(struct link));
 }
 
-static void copy_views(struct engine *to, const struct engine *from) {
+static void copy_views(struct engine *to, const struct engine *from, bool with_texts) {
   engine_look_from(to, CLUSTER_NONE);
   to->view_count = from->view_count;
   to->epochs = from->epochs;
   to->starved = false;
   for (uint32_t i = 0; i < from->view_count; i++) {
-    cluster_copy(to->views[i].cluster, from->views[i].cluster);
+    if (with_texts || i > 0)
+      cluster_copy(to->views[i].cluster, from->views[i].cluster);
+    else
+      cluster_copy_without_texts(to->views[i].cluster, from->views[i].cluster);
     event_queue_copy(view_blocks_queue(to, i), view_blocks_queue(from, i));
     to->views[i].sweeps = false;
   }
 }
 
-bool engine_copy(struct engine *to, const struct engine *from) {
+static bool copy_engine(struct engine *to, const struct engine *from, bool with_texts) {
   const struct cluster_limits *limits = &from->cluster->limits;
   assert(memcmp(&to->cluster->limits, limits, sizeof *limits) == 0);
   assert(from->follow_up_head == from->follow_up_tail);
@@ -202,7 +205,7 @@ bool engine_copy(struct engine *to, const struct engine *from) {
   copy_transfers(to, from);
   if (hardware_is_used(to->cluster) || hardware_is_used(from->cluster))
     copy_disk_flows(to, from);
-  copy_views(to, from);
+  copy_views(to, from, with_texts);
   to->now = from->now;
   to->sequence = from->sequence;
   to->records = from->records;
@@ -233,6 +236,14 @@ bool engine_copy(struct engine *to, const struct engine *from) {
   for (int kind = 0; kind < OBJECT_KIND_COUNT; kind++)
     touch_list_clear(&to->touched_objects[kind]);
   return true;
+}
+
+bool engine_copy(struct engine *to, const struct engine *from) {
+  return copy_engine(to, from, true);
+}
+
+bool engine_copy_without_texts(struct engine *to, const struct engine *from) {
+  return copy_engine(to, from, false);
 }
 
 void engine_destroy(struct engine *engine) {

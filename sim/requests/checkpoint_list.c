@@ -37,6 +37,37 @@ static unsigned least_useful(const struct checkpoint_list *list, uint64_t work) 
   return chosen;
 }
 
+static bool reserve_texts(struct world_checkpoint *checkpoint, const struct cluster *cluster) {
+  size_t size = 0;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_TEXT]; i++)
+    size += strlen(cluster_name(cluster, OBJECT_TEXT, i)) + 1;
+  if (size <= checkpoint->texts_capacity)
+    return true;
+  char *grown = realloc(checkpoint->texts, size);
+  if (grown == NULL)
+    return false;
+  checkpoint->texts = grown;
+  checkpoint->texts_capacity = size;
+  return true;
+}
+
+static void take_texts(struct world_checkpoint *checkpoint, const struct cluster *cluster) {
+  char *end = checkpoint->texts;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_TEXT]; i++) {
+    const char *text = cluster_name(cluster, OBJECT_TEXT, i);
+    size_t size = strlen(text) + 1;
+    memcpy(end, text, size);
+    end += size;
+  }
+}
+
+void checkpoint_put_back_texts(const struct world_checkpoint *checkpoint, struct engine *copy) {
+  struct cluster *cluster = copy->views[0].cluster;
+  const char *text = checkpoint->texts;
+  for (uint32_t i = 0; i < cluster->count[OBJECT_TEXT]; i++, text += strlen(text) + 1)
+    cluster_put_back_text(cluster, i, text);
+}
+
 static bool copy_into(struct world_checkpoint *checkpoint, struct engine *engine,
                       const struct world_companion *companion) {
   const struct cluster *cluster = engine->cluster;
@@ -49,7 +80,10 @@ static bool copy_into(struct world_checkpoint *checkpoint, struct engine *engine
     return false;
   uint32_t standpoint = engine->standpoint;
   engine_look_from(engine, CLUSTER_NONE);
-  bool copied = engine_copy(checkpoint->engine, engine);
+  bool copied = reserve_texts(checkpoint, engine->views[0].cluster) &&
+                engine_copy_without_texts(checkpoint->engine, engine);
+  if (copied)
+    take_texts(checkpoint, engine->views[0].cluster);
   engine_look_from(engine, standpoint);
   if (copied && companion->size > 0)
     companion->remember(companion->context, checkpoint->companion_state);
@@ -114,6 +148,7 @@ void checkpoint_list_keep_last(struct checkpoint_list *list) {
 void checkpoint_list_free(struct checkpoint_list *list) {
   for (unsigned i = 0; i < list->capacity; i++) {
     engine_destroy(list->items[i].engine);
+    free(list->items[i].texts);
     free(list->items[i].companion_state);
   }
   *list = (struct checkpoint_list){0};

@@ -11,9 +11,13 @@ struct history_point {
   uint64_t work; /* an estimate of the cost of replaying up to here, in steps of the model */
 };
 
+/* The hardware's texts are kept apart.  Each has a slot of 1 KiB in an engine, also after it was
+ * replaced, so a long run would make every checkpoint as large as that whole table. */
 struct world_checkpoint {
   struct history_point point;
-  struct engine *engine;
+  struct engine *engine; /* without texts */
+  char *texts;           /* each with its NUL */
+  size_t texts_capacity;
   void *companion_state;
 };
 
@@ -24,6 +28,9 @@ struct checkpoint_list {
   unsigned pinned; /* the place of one that no other replaces, as none replaces the first; or 0 */
   struct world_companion companion;
 };
+
+/* Completes an engine that is a copy of the checkpoint's. */
+void checkpoint_put_back_texts(const struct world_checkpoint *checkpoint, struct engine *copy);
 
 /* The list must not be empty. */
 const struct world_checkpoint *checkpoint_list_last(const struct checkpoint_list *list);

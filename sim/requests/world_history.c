@@ -425,6 +425,7 @@ static bool return_to(struct world *world, struct history_point goal) {
   const struct world_checkpoint *checkpoint = checkpoint_list_last(&history->checkpoints);
   if (!engine_copy(world->engine, checkpoint->engine))
     return false;
+  checkpoint_put_back_texts(checkpoint, world->engine);
   store_restored(world->store);
   if (companion->size > 0)
     companion->recall(companion->context, checkpoint->companion_state);
@@ -478,7 +479,11 @@ bool world_history_is_whole(const struct world *world) {
 
 struct world *world_history_beginning(const struct world *world) {
   assert(world_history_is_whole(world));
-  return world_copy(&(struct world){.engine = world->history->checkpoints.items[0].engine});
+  const struct world_checkpoint *first = &world->history->checkpoints.items[0];
+  struct world *beginning = world_copy(&(struct world){.engine = first->engine});
+  if (beginning != NULL)
+    checkpoint_put_back_texts(first, beginning->engine);
+  return beginning;
 }
 
 bool world_history_repeat(const struct world *world, struct world *past) {

@@ -121,6 +121,26 @@ Test(forgetting, long_lines_and_lines_with_many_changes_count_by_their_size) {
   end();
 }
 
+/* A checkpoint keeps the hardware's texts apart from its engine. */
+Test(forgetting, undo_and_checks_of_the_history_find_the_texts_of_a_checkpoint) {
+  uint64_t before[KEPT];
+  begin(TWO_NODES "Set-VM V -Notes first\n", "virtual");
+  set_notes(0, 1);
+  (void)line(a, "Set-VM V -Notes first");
+  (void)line(a, NEVER_PAUSED);
+  cr_expect(a->ok, "%s", a->text);
+  server->history_limit.marks = KEPT / 2;
+  for (int i = 0; i < KEPT; i++) {
+    before[i] = world_digest(server_world(server));
+    set_notes(i, 1 + i % 4 * 23);
+  }
+  for (int i = KEPT; i-- > KEPT - KEPT / 4;) {
+    cr_assert_str_empty(line(a, "undo"));
+    cr_assert_eq(world_digest(server_world(server)), before[i]);
+  }
+  end();
+}
+
 Test(forgetting, undone_changes_and_waits_are_forgotten_too) {
   begin_with_limit(TWO_NODES, UINT64_MAX);
   for (int i = 0; i < 3 * KEPT; i++) {
