@@ -41,7 +41,7 @@ static bool reserve_texts(struct world_checkpoint *checkpoint, const struct clus
   size_t size = 0;
   for (uint32_t i = 0; i < cluster->count[OBJECT_TEXT]; i++)
     size += strlen(cluster_name(cluster, OBJECT_TEXT, i)) + 1;
-  if (size <= checkpoint->texts_capacity)
+  if (size == 0 || size <= checkpoint->texts_capacity)
     return true;
   char *grown = realloc(checkpoint->texts, size);
   if (grown == NULL)
