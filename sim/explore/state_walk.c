@@ -10,8 +10,9 @@
 #include <string.h>
 
 enum {
-  TWICE_EVERY = 7,   /* transitions; every event in turn */
-  ASKED_EVERY = 1024 /* states */
+  TWICE_EVERY = 7,     /* transitions; every event in turn */
+  TWICE_IN_STATE = 64, /* at most, because each of them copies and compares the whole cluster */
+  ASKED_EVERY = 1024   /* states */
 };
 
 /* The state and event through which a state was first reached. */
@@ -145,13 +146,14 @@ static bool expand(struct course *course) {
   const struct state_walk *walk = course->walk;
   struct transition *transition = &course->transition;
   struct effects effects;
+  uint32_t stride = TWICE_EVERY * (1 + walk->event_count / (TWICE_EVERY * TWICE_IN_STATE));
   transition->changed = true;
   for (course->event = 0; course->event < walk->event_count; course->event++) {
     const struct event *event = &walk->events[course->event];
     if (walk->offers != NULL && !walk->offers(walk->context, transition->from, course->event))
       continue;
     bool legal = try_event(transition, event, &effects, walk->on_effects, walk->context);
-    bool in_turn = (course->at + course->event) % TWICE_EVERY == 0;
+    bool in_turn = (course->at + course->event) % stride == 0;
     if (!legal && (in_turn || walk->thorough))
       compare_refused(transition);
     if (in_turn && transition->broken == NULL)

@@ -16,7 +16,7 @@ struct state_walk {
   uint32_t event_count;
   uint32_t depth;  /* maximum length of an event sequence */
   uint64_t states; /* maximum number of states */
-  bool thorough;   /* compares the state after every refused event, not after one in seven */
+  bool thorough;   /* compares the state after every refused event, not after a sample */
   void *context;   /* passed to the three optional callbacks */
   bool (*offers)(const void *context, const struct cluster *cluster, uint32_t event);
   instant_watcher *on_effects;
