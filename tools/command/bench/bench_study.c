@@ -20,6 +20,9 @@ struct cluster_size {
 
 static const struct cluster_size usual = {16, 400, 0};
 
+static const char year_of_crashes[] =
+    "\ntrial\nfault host * crash mean=365d for=4h spread=1.0\noperator after=1h\nhorizon 365d\n";
+
 static void write_volumes(struct cluster_size size, struct text *text) {
   if (size.volumes == 0)
     return;
@@ -52,19 +55,23 @@ static void write_study(struct cluster_size size, unsigned percent, struct text 
   for (unsigned i = 0; i < size.machines; i++)
     text_format(text, "\nAdd-ClusterVirtualMachineRole -VMName VM%u", i);
   write_volumes(size, text);
-  text_add(text, "\ntrial\nfault host * crash mean=365d for=4h spread=1.0\noperator after=1h\n"
-                 "horizon 365d\n");
+  text_add(text, year_of_crashes);
 }
 
-static bool make_study(struct cluster_size size, unsigned percent, struct study *study) {
+/* Frees the text. */
+static bool take_study(struct text *text, struct study *study) {
   char error[STUDY_ERROR_SIZE] = "out of memory";
-  struct text text = {0};
-  write_study(size, percent, &text);
-  bool ok = !text.failed && study_take("a measured study", &text, study, error, sizeof error);
-  text_free(&text);
+  bool ok = !text->failed && study_take("a measured study", text, study, error, sizeof error);
+  text_free(text);
   if (!ok)
     (void)complain("bench: %s", error);
   return ok;
+}
+
+static bool make_study(struct cluster_size size, unsigned percent, struct study *study) {
+  struct text text = {0};
+  write_study(size, percent, &text);
+  return take_study(&text, study);
 }
 
 /* Trials a second of processor time; 0 with a sentence on standard error. */
@@ -132,6 +139,33 @@ bool bench_large_years(uint32_t hosts, uint32_t machines, struct bench_sample *s
   }
   study_free(&large);
   study_free(&small);
+  return sample->value > 0 && sample->yardstick > 0;
+}
+
+/* Each host has room for one more VM.  HV0 is lost for good, and `stranded` of its VMs fit nowhere.
+ */
+static double try_stranded_years(uint32_t hosts, uint32_t stranded) {
+  struct text text = {0};
+  struct study study = {0};
+  unsigned each = hosts - 1 + stranded;
+  text_add(&text, "network LM bandwidth=10Gbit\n");
+  for (unsigned i = 0; i < hosts; i++)
+    text_format(&text, "host HV%u memory=%uGiB\n", i, 16 * (each + 1) + 8);
+  for (unsigned i = 0; i < hosts * each; i++)
+    text_format(&text, "vm VM%u on HV%u memory=16GiB\n", i, i % hosts);
+  text_add(&text, "New-Cluster -Name LAB -Node HV0");
+  for (unsigned i = 1; i < hosts; i++)
+    text_format(&text, ",HV%u", i);
+  text_add(&text, "\nGet-VM | Add-ClusterVirtualMachineRole\nfault host HV0 crash");
+  text_add(&text, year_of_crashes);
+  double rate = take_study(&text, &study) ? try_years(&study, NULL) : 0;
+  study_free(&study);
+  return rate;
+}
+
+bool bench_stranded_years(uint32_t hosts, uint32_t stranded, struct bench_sample *sample) {
+  sample->yardstick = try_stranded_years(hosts, stranded / 10);
+  sample->value = try_stranded_years(hosts, stranded);
   return sample->value > 0 && sample->yardstick > 0;
 }
 
