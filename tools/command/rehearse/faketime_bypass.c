@@ -1,8 +1,8 @@
 #include "tools/command/rehearse/faketime_bypass.h"
 
 #ifdef __linux__
-#include "sim/text/whole_file.h"
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/rehearse/process_file.h"
 #include <linux/futex.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,14 +10,6 @@
 #include <sys/syscall.h>
 #include <sys/uio.h>
 #include <unistd.h>
-
-static char *read_process_file(const char *folder, const char *name) {
-  char path[64];
-  char problem[WHOLE_FILE_PROBLEM_ROOM];
-  size_t size = 0;
-  (void)snprintf(path, sizeof path, "%s/%s", folder, name);
-  return whole_file_inspect(path, 1 << 24, &size, problem);
-}
 
 /* Go waits for a duration, which the library never sees. Python's Event.wait and C++'s wait_for
  * give the kernel a deadline of the faked monotonic clock, which is decades ahead of its own. */
@@ -28,7 +20,7 @@ static bool has_unshortened_wait(pid_t process, const char *thread) {
   struct iovec there = {NULL, sizeof deadline};
   long call = 0;
   unsigned operation = 0;
-  char *state = read_process_file(thread, "syscall");
+  char *state = process_file_read(thread, "syscall");
   if (state != NULL && sscanf(state, "%ld %*x %x %*x %p", &call, &operation, &there.iov_base) < 3)
     there.iov_base = NULL;
   free(state);
@@ -43,7 +35,7 @@ static bool has_unshortened_wait(pid_t process, const char *thread) {
 static bool bypasses_library(pid_t process, const char *folder) {
   char path[64];
   struct string_list threads = {0};
-  char *maps = read_process_file(folder, "maps");
+  char *maps = process_file_read(folder, "maps");
   bool bypasses =
       maps != NULL && strstr(maps, "/libclusapi") != NULL && strstr(maps, "/libfaketime") == NULL;
   free(maps);
