@@ -497,12 +497,24 @@ bool rehearsal_judge_sees_restart(const struct rehearsal_judge *judge) {
          (judge->restarted & ~node_set_members(world_view(judge->world, 0))) != 0;
 }
 
+void rehearsal_judge_list_texts(struct rehearsal_judge *judge, struct text *texts[JUDGE_TEXTS]) {
+  struct text *const all[] = {&judge->moves.arrived.items,
+                              &judge->moves.only_started.items,
+                              &judge->online_roles.items,
+                              &judge->acts,
+                              &judge->unmet_faults,
+                              &judge->notes,
+                              &judge->finding};
+  static_assert(sizeof all / sizeof all[0] == JUDGE_TEXTS, "JUDGE_TEXTS counts these");
+  for (size_t i = 0; i < JUDGE_TEXTS; i++)
+    texts[i] = all[i];
+}
+
 void rehearsal_judge_free(struct rehearsal_judge *judge) {
+  struct text *texts[JUDGE_TEXTS];
+  rehearsal_judge_list_texts(judge, texts);
+  for (size_t i = 0; i < JUDGE_TEXTS; i++)
+    text_free(texts[i]);
   free(judge->vms);
-  rehearsal_moves_free(judge);
-  string_list_free(&judge->online_roles);
-  text_free(&judge->acts);
-  text_free(&judge->unmet_faults);
-  text_free(&judge->notes);
-  text_free(&judge->finding);
+  free(judge->moves.vms);
 }

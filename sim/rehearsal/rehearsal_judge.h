@@ -155,6 +155,11 @@ bool rehearsal_judge_sees_shutdown(const struct rehearsal_judge *judge);
 /* Whether a host that the command has restarted is not back yet. */
 bool rehearsal_judge_sees_restart(const struct rehearsal_judge *judge);
 
+enum { JUDGE_TEXTS = 7 };
+
+/* Lists every text that the judge owns, for code that frees them or sends them to a process. */
+void rehearsal_judge_list_texts(struct rehearsal_judge *judge, struct text *texts[JUDGE_TEXTS]);
+
 void rehearsal_judge_free(struct rehearsal_judge *judge);
 
 #endif

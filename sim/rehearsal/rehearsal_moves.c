@@ -293,9 +293,3 @@ void rehearsal_moves_judge_success(struct rehearsal_judge *judge) {
       report_false_success(judge, cluster, i);
   }
 }
-
-void rehearsal_moves_free(struct rehearsal_judge *judge) {
-  free(judge->moves.vms);
-  string_list_free(&judge->moves.arrived);
-  string_list_free(&judge->moves.only_started);
-}

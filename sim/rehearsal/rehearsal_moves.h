@@ -41,6 +41,4 @@ void rehearsal_moves_judge_wait(struct rehearsal_judge *judge);
 /* The command has exited with 0. */
 void rehearsal_moves_judge_success(struct rehearsal_judge *judge);
 
-void rehearsal_moves_free(struct rehearsal_judge *judge);
-
 #endif

@@ -6,6 +6,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <uv.h>
 
 /* "real" or "10x", as percent of the wall clock. */
 static bool read_pace(const struct command_option *option, const char *text, void *field) {
@@ -32,6 +33,13 @@ const struct command_option simulation_option_table[] = {
      .help = "Lets simulated time pass like the wall clock, or N times as fast. By default nothing "
              "waits."},
     {0}};
+
+size_t option_count_jobs(uint64_t given, size_t worth) {
+  if (given > 0)
+    return (size_t)given;
+  size_t processors = uv_available_parallelism();
+  return processors < worth ? processors : worth;
+}
 
 int option_check_database(const char *command, const char *path) {
   const char *problem = path == NULL ? NULL : world_name_problem(path);

@@ -16,9 +16,10 @@ void rehearsal_add_option(const char *option, const char *value, struct text *te
     quoting_add(text, value, QUOTE_SHELL);
 }
 
-/* Another try must not replace the files of this one. */
+/* Another try must not replace the files of this one. The report is the same for any --jobs. */
 static bool is_repeated(const char *given, const char *replaced) {
   return strcmp(given, "--junit") != 0 && strcmp(given, "--write-stand-ins") != 0 &&
+         strcmp(given, "--jobs") != 0 &&
          (strcmp(given, replaced) != 0 || strcmp(given, "--answer") == 0);
 }
 

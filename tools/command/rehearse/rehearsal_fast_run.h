@@ -3,7 +3,8 @@
 /* Lets the time limits of a program that migrates VMs run out within seconds. */
 #include "tools/command/rehearse/rehearsal_stage.h"
 
-/* Whether the program succeeds with the fast clock on the healthy cluster.  That is tried once. */
+/* Whether the program succeeds with the fast clock on the healthy cluster.  Each job tries that
+ * once. */
 struct fast_trial {
   const struct world *cluster;
   bool is_made, has_succeeded;

@@ -98,18 +98,18 @@ void real_time_update(struct real_time *time, struct server *server,
 }
 
 static void inspect_fast_clock(struct real_time *time, const struct server *server, int session,
-                               uint64_t now) {
+                               uint64_t now, uint64_t silence) {
   uint64_t patience = server_has_wait(server) ? IDLE_LIMIT / 2 : FAST_SILENCE_LIMIT;
   time->last_inspection = now;
-  if (now - time->last_call >= patience || faketime_is_bypassed(session))
+  if (silence >= patience || faketime_is_bypassed(session))
     time->is_spoiled = true;
 }
 
-bool real_time_is_up(struct real_time *time, const struct server *server, int session,
-                     uint64_t now) {
+bool real_time_is_up(struct real_time *time, const struct server *server, int session, uint64_t now,
+                     uint64_t silence) {
   if (time->healthy != NULL && time->last_call != 0 &&
       now - time->last_inspection >= INSPECTION_INTERVAL)
-    inspect_fast_clock(time, server, session, now);
+    inspect_fast_clock(time, server, session, now, silence);
   if (time->is_spoiled)
     return true;
   if (is_hastened(time) || !time->is_only_clock || time->idle_since == 0 ||

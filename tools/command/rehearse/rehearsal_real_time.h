@@ -42,9 +42,10 @@ void real_time_update(struct real_time *time, struct server *server,
                       const struct rehearsal_judge *judge, uint64_t now);
 
 /* Whether the command still polls or waits a real minute after its migrations have ended, or
- * its fast clock is spoiled. `session` is that of its processes. */
-bool real_time_is_up(struct real_time *time, const struct server *server, int session,
-                     uint64_t now);
+ * its fast clock is spoiled. `session` is that of its processes. `silence` is the time since its
+ * last call, on the stopwatch of the run. */
+bool real_time_is_up(struct real_time *time, const struct server *server, int session, uint64_t now,
+                     uint64_t silence);
 
 /* Whether the command has polled with a fast clock for about so many of its own hours. */
 bool real_time_has_polled_for(const struct real_time *time, unsigned hours);

@@ -4,11 +4,13 @@
 #ifndef _WIN32
 #include "sim/rehearsal/rehearsal_moves.h"
 #include "sim/whatif/wording.h"
+#include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
 #include "tools/command/rehearse/rehearsal_fast_run.h"
+#include "tools/command/rehearse/rehearsal_jobs.h"
 #include "tools/command/rehearse/rehearsal_shortfall.h"
 #include "tools/command/rehearse/rehearsal_verdict.h"
 #include "tools/command/rehearse/rehearsal_worker.h"
@@ -30,6 +32,7 @@ struct rehearsal {
   char **command;
   struct script_sandbox *sandbox;
   struct rehearsal_outcome healthy;
+  struct rehearsal_jobs jobs;
   struct fast_trial fast_trial;
   struct rehearsal_printer printer;
   struct rehearsal_evidence evidence;
@@ -65,7 +68,7 @@ static bool instruct_modules(const struct rehearsal *rehearsal, enum rehearsal_r
 
 /* Returns the exit code of a rehearsal that ends with this run, or EXIT_AS_EXPECTED. */
 static int record_run(struct rehearsal *rehearsal, enum rehearsal_run run,
-                      const struct rehearsal_verdict *verdict, uint64_t began) {
+                      const struct rehearsal_verdict *verdict, uint64_t nanoseconds) {
   static const enum scenario_end ends[] = {[GRADE_OK] = SCENARIO_AS_EXPECTED,
                                            [GRADE_NOTE] = SCENARIO_AS_EXPECTED,
                                            [GRADE_FINDING] = SCENARIO_DIFFERS,
@@ -90,15 +93,14 @@ static int record_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   }
   snprintf(test, sizeof test, "rehearsal/%s", rehearsal_run_name(run));
   if (verdict->text->failed || !report_add(&rehearsal->report, test, end, text_get(verdict->text),
-                                           0, (double)(uv_hrtime() - began) / 1e9))
+                                           0, (double)nanoseconds / 1e9))
     return complain("out of memory");
   rehearsal->report.cases[rehearsal->report.count - 1].message = message;
   return verdict->stops ? EXIT_UNUSABLE : EXIT_AS_EXPECTED;
 }
 
-static void keep_for_summary(struct rehearsal *rehearsal, const struct script_facts *facts) {
-  for (const char *name = NULL;
-       (name = string_list_next(&facts->lists[FACT_NOT_FOUND], name)) != NULL;)
+static void keep_for_summary(struct rehearsal *rehearsal, const struct string_list *not_found) {
+  for (const char *name = NULL; (name = string_list_next(not_found, name)) != NULL;)
     wording_add_once(&rehearsal->not_found, name);
 }
 
@@ -119,7 +121,7 @@ static int stage_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   rehearsal_run_fast_if_possible(&order, setup->world,
                                  run == REHEARSAL_HEALTHY ? NULL : &rehearsal->healthy,
                                  &rehearsal->fast_trial, outcome);
-  keep_for_summary(rehearsal, &outcome->facts);
+  keep_for_summary(rehearsal, &outcome->facts.lists[FACT_NOT_FOUND]);
   if (outcome->ending > ENDING_REPLACED_CLUSTER)
     return outcome->ending == ENDING_INTERRUPTED ? EXIT_STOPPED : EXIT_UNUSABLE;
   /* programs/rehearsal/pwsh prints this, however the command has tried to start PowerShell. */
@@ -160,13 +162,12 @@ static int check_memory(struct rehearsal *rehearsal, struct rehearsal_verdict *v
 }
 
 /* No pass may rest on a fault that never happened. */
-static void skip_without_fault(enum rehearsal_run run, const struct rehearsal_judge *judge,
+static void skip_without_fault(enum rehearsal_run run, const struct rehearsal_outcome *outcome,
                                struct rehearsal_verdict *verdict) {
   size_t before = verdict->text->used;
   if (run == REHEARSAL_OWN)
-    text_add(verdict->text, text_get(&judge->unmet_faults));
-  else if ((run == REHEARSAL_STUCK || run == REHEARSAL_SOURCE_LOST) &&
-           !rehearsal_moves_met_fault(judge))
+    text_add(verdict->text, text_get(&outcome->judge.unmet_faults));
+  else if ((run == REHEARSAL_STUCK || run == REHEARSAL_SOURCE_LOST) && !outcome->has_failed_move)
     text_add(verdict->text, "The fault never happened, because the command did not get so far "
                             "with that VM this time.");
   if (verdict->text->used > before)
@@ -187,7 +188,7 @@ static int examine_idle_run(struct rehearsal *rehearsal, enum rehearsal_run run,
     text_add(verdict->text, "The command restarted no host this time. If it remembers the "
                             "healthy run, as in a file, the other runs prove nothing.");
   } else if (verdict->grade <= GRADE_NOTE) {
-    skip_without_fault(run, &outcome->judge, verdict);
+    skip_without_fault(run, outcome, verdict);
   }
   return result;
 }
@@ -298,13 +299,18 @@ static int repeat_with_last(struct rehearsal *rehearsal, enum rehearsal_run run,
   return result;
 }
 
-/* Sets the setup's sentence to all that there is to say. Returns an exit code, as above. */
-static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
-                       struct rehearsal_setup *setup, struct rehearsal_outcome *outcome) {
-  const struct rehearse_settings *settings = rehearsal->settings;
-  struct rehearsal_verdict verdict = {.text = &setup->sentence};
+/* Sets the run up, and runs the command unless that leaves setup->world NULL. Runs may come here
+ * side by side, so nothing here may depend on an earlier run with a fault. Returns an exit code, as
+ * above. */
+static int attempt_run(struct rehearsal *rehearsal, enum rehearsal_run run,
+                       struct rehearsal_setup *setup, struct rehearsal_outcome *outcome,
+                       uint64_t *nanoseconds) {
+  if (!set_run_up(rehearsal, run, setup))
+    return complain("out of memory");
+  if (setup->world == NULL)
+    return EXIT_AS_EXPECTED;
   uint64_t began = uv_hrtime();
-  if (settings->only == run && setup->lines.used > 0)
+  if (rehearsal->settings->only == run && setup->lines.used > 0)
     print_format(stdout, "The run %s adds these lines to the scenario:\n%s\n",
                  rehearsal_run_name(run), text_get(&setup->lines));
   int result = stage_run(rehearsal, run, setup, outcome);
@@ -312,8 +318,44 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   if (outcome->judge.finding.used == 0 && outcome->ending <= ENDING_WAITS &&
       result == EXIT_AS_EXPECTED)
     result = repeat_with_last(rehearsal, run, setup, outcome);
-  if (result != EXIT_AS_EXPECTED)
-    return result;
+  *nanoseconds = uv_hrtime() - began;
+  return result;
+}
+
+/* Runs in a fork, whose `context` is a copy of the rehearsal. */
+static void attempt_as_job(void *context, enum rehearsal_run run,
+                           struct rehearsal_attempt *attempt) {
+  struct rehearsal *rehearsal = context;
+  struct rehearsal_setup setup;
+  gap_record_clear(&rehearsal->gaps);
+  attempt->result = attempt_run(rehearsal, run, &setup, &attempt->outcome, &attempt->nanoseconds);
+  attempt->aims_at_last = setup.aims_at_last;
+  attempt->gaps = rehearsal->gaps;
+  attempt->not_found = rehearsal->not_found;
+  rehearsal_setup_free(&setup);
+}
+
+/* Leaves the rehearsal and `setup` as attempt_run() has left them in the job. */
+static int adopt_attempt(struct rehearsal *rehearsal, enum rehearsal_run run,
+                         struct rehearsal_setup *setup, const struct rehearsal_attempt *attempt) {
+  rehearsal_add_gaps(&attempt->gaps, &rehearsal->gaps);
+  keep_for_summary(rehearsal, &attempt->not_found);
+  if (attempt->result != EXIT_AS_EXPECTED)
+    return attempt->result;
+  bool is_set_up =
+      attempt->aims_at_last
+          ? rehearsal_set_up_last(setup, run, rehearsal->cluster->world, &rehearsal->healthy.judge)
+          : set_run_up(rehearsal, run, setup);
+  return is_set_up ? EXIT_AS_EXPECTED : complain("out of memory");
+}
+
+/* Gives the verdict, and prints it. Returns an exit code, as above. */
+static int judge_run(struct rehearsal *rehearsal, enum rehearsal_run run,
+                     struct rehearsal_setup *setup, const struct rehearsal_outcome *outcome,
+                     uint64_t nanoseconds) {
+  const struct rehearse_settings *settings = rehearsal->settings;
+  struct rehearsal_verdict verdict = {.text = &setup->sentence};
+  int result = EXIT_AS_EXPECTED;
   rehearsal->printer.has_long_names = rehearsal_is_mover(&rehearsal->healthy.judge);
   rehearsal_describe(settings, outcome, world_view(setup->world, 0), &rehearsal->evidence,
                      &verdict);
@@ -342,7 +384,7 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
   }
   if (settings->only == run && outcome->judge.acts.used > 0)
     print_format(stdout, "The command's acts:\n%s", text_get(&outcome->judge.acts));
-  result = record_run(rehearsal, run, &verdict, began);
+  result = record_run(rehearsal, run, &verdict, nanoseconds);
   rehearsal_print_facts(&rehearsal->printer, &outcome->facts);
   if (verdict.stops && settings->only != run && outcome->tail.used > 0)
     print_format(stdout, "The command's output ended with:\n%s", text_get(&outcome->tail));
@@ -351,22 +393,23 @@ static int perform_run(struct rehearsal *rehearsal, enum rehearsal_run run,
 
 static int rehearse_run(struct rehearsal *rehearsal, enum rehearsal_run run) {
   const struct rehearse_settings *settings = rehearsal->settings;
-  struct rehearsal_setup setup;
-  struct rehearsal_outcome outcome = {0};
+  struct rehearsal_setup setup = {0};
+  struct rehearsal_attempt attempt = {0};
+  struct rehearsal_outcome *outcome =
+      run == REHEARSAL_HEALTHY ? &rehearsal->healthy : &attempt.outcome;
   /* A fault of the user's that cannot be set up must not end as a skipped run beside a pass. */
   bool is_needed = run == REHEARSAL_HEALTHY || (run == REHEARSAL_OWN && has_own_run(settings));
   const struct rehearsal_verdict impossible = {.grade = is_needed ? GRADE_UNJUDGED : GRADE_SKIPPED,
                                                .stops = is_needed,
                                                .text = &setup.sentence};
-  int result = EXIT_AS_EXPECTED;
-  if (!set_run_up(rehearsal, run, &setup))
-    result = complain("out of memory");
-  else if (setup.world == NULL)
-    result = record_run(rehearsal, run, &impossible, uv_hrtime());
-  else
-    result = perform_run(rehearsal, run, &setup,
-                         run == REHEARSAL_HEALTHY ? &rehearsal->healthy : &outcome);
-  rehearsal_outcome_free(&outcome);
+  int result = rehearsal_jobs_await(&rehearsal->jobs, run, &attempt)
+                   ? adopt_attempt(rehearsal, run, &setup, &attempt)
+                   : attempt_run(rehearsal, run, &setup, outcome, &attempt.nanoseconds);
+  if (result == EXIT_AS_EXPECTED && setup.world == NULL)
+    result = record_run(rehearsal, run, &impossible, 0);
+  else if (result == EXIT_AS_EXPECTED)
+    result = judge_run(rehearsal, run, &setup, outcome, attempt.nanoseconds);
+  rehearsal_attempt_free(&attempt);
   rehearsal_setup_free(&setup);
   return result;
 }
@@ -390,6 +433,21 @@ static int rehearse_healthy_run(struct rehearsal *rehearsal) {
 static bool is_listed(const struct rehearsal *rehearsal, enum rehearsal_run run) {
   return rehearsal_run_applies(run, &rehearsal->healthy.judge) &&
          (run != REHEARSAL_OWN || rehearsal->settings->faults.used > 0);
+}
+
+/* Without a sandbox the runs share real files, so they stay in sequence. */
+static void plan_jobs(struct rehearsal *rehearsal) {
+  struct rehearsal_jobs jobs = {
+      .sandbox = rehearsal->sandbox, .attempt = attempt_as_job, .context = rehearsal};
+  size_t count = 0;
+  for (enum rehearsal_run run = REHEARSAL_FULL; run < REHEARSAL_RUN_COUNT; run++)
+    if (is_listed(rehearsal, run) && reason_to_skip(rehearsal->settings, run) == NULL) {
+      jobs.of_run[run].state = REHEARSAL_JOB_WANTED;
+      count++;
+    }
+  jobs.most = option_count_jobs(rehearsal->settings->jobs, count);
+  if (rehearsal->sandbox != NULL && count > 1 && jobs.most > 1)
+    rehearsal->jobs = jobs;
 }
 
 /* --skip accepts that a fault is not tried, but not that there was none to try. */
@@ -471,10 +529,13 @@ static int rehearse_runs(struct rehearsal *rehearsal) {
   int result = rehearse_healthy_run(rehearsal);
   if (result == EXIT_AS_EXPECTED && runs_all && has_impossible_fault(rehearsal))
     result = rehearse_run(rehearsal, REHEARSAL_OWN);
+  if (result == EXIT_AS_EXPECTED && runs_all)
+    plan_jobs(rehearsal);
   for (enum rehearsal_run run = REHEARSAL_FULL; run < REHEARSAL_RUN_COUNT; run++)
     if (result == EXIT_AS_EXPECTED &&
         (runs_all ? is_listed(rehearsal, run) : settings->only == run))
       result = rehearse_run(rehearsal, run);
+  rehearsal_jobs_end(&rehearsal->jobs);
   if (result == EXIT_AS_EXPECTED && rehearsal->findings == 0)
     result = conclude_without_finding(rehearsal);
   else if (result == EXIT_AS_EXPECTED && runs_all)

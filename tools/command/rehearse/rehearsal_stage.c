@@ -15,6 +15,7 @@
 #include "tools/command/rehearse/rehearsal_tasks.h"
 #include "tools/command/rehearse/rehearsal_worker.h"
 #include "tools/command/rehearse/rehearsed_process.h"
+#include "tools/command/rehearse/run_stopwatch.h"
 #include "tools/command/serve/host_folders.h"
 #include "tools/command/serve/listeners.h"
 #include "tools/command/serve/serve_loop.h"
@@ -52,14 +53,15 @@ struct stage {
   struct rehearsed_process process;
   struct rehearsal_tasks tasks;
   size_t jobs;         /* of a script that sleeps */
-  uint64_t jobs_until; /* in real time */
+  uint64_t jobs_until; /* on the stopwatch */
   struct polling polling;
   struct real_time real_time;
   uint64_t polls_since; /* the simulated time of the change before that */
   bool is_watched, has_called, has_ended;
   uint64_t client; /* that made the last request */
-  /* Real times */
-  uint64_t started, last_call, last_nudge, read_input, clock_stands_since;
+  struct run_stopwatch stopwatch;
+  uint64_t started, last_call, read_input, awaits_clock_since; /* on the stopwatch */
+  uint64_t last_nudge, clock_stands_since;                     /* on the wall clock */
   uint64_t standing_clock; /* the simulated time at which it stands */
 };
 
@@ -68,6 +70,10 @@ struct stage {
 static uint64_t real_time(void *context) {
   (void)context;
   return uv_hrtime() / 1000;
+}
+
+static uint64_t stopwatch_time(const struct stage *stage) {
+  return run_stopwatch_read(&stage->stopwatch);
 }
 
 static const char *stage_host_folder(void *context) {
@@ -83,7 +89,7 @@ static void begin_judging(void *context, struct world *world) {
 /* Time passes only while the script, each of its jobs and each task wait. */
 static struct task_counts count_waiters(struct stage *stage) {
   struct task_counts tasks = rehearsal_tasks_watch(&stage->tasks);
-  if (stage->jobs > 0 && real_time(NULL) >= stage->jobs_until)
+  if (stage->jobs > 0 && stopwatch_time(stage) >= stage->jobs_until)
     stage->jobs = 0;
   server_require_waits(stage->server, stage->process.runs + stage->jobs + tasks.running);
   return tasks;
@@ -118,7 +124,7 @@ static void count_causes(struct stage *stage) {
  * the clock before the script's next sleep begins. */
 static void hear_of_jobs(struct stage *stage, const char *jobs) {
   bool is_awake = strcmp(jobs, "awake") == 0;
-  stage->jobs_until = is_awake ? real_time(NULL) + UINT64_C(2) * ONE_SECOND : UINT64_MAX;
+  stage->jobs_until = is_awake ? stopwatch_time(stage) + UINT64_C(2) * ONE_SECOND : UINT64_MAX;
   if (!is_awake)
     stage->jobs = strtoul(jobs, NULL, 10);
 }
@@ -158,7 +164,7 @@ static void hear_client(void *context, uint64_t client, const char *line) {
   stage->read_input = 0;
   stage->client = client;
   stage->has_called = true;
-  stage->last_call = real_time(NULL);
+  stage->last_call = stopwatch_time(stage);
 }
 
 static bool answer_client(void *context, uint64_t client, const char *line, struct text *output) {
@@ -193,11 +199,13 @@ static void nudge_clock(struct stage *stage, uint64_t now) {
       clock >= stage->standing_clock + undriven || judge->last_change > stage->standing_clock) {
     stage->standing_clock = clock;
     stage->clock_stands_since = now;
+    stage->awaits_clock_since = stopwatch_time(stage);
   }
   bool is_alone = stage->jobs == 0 && stage->tasks.newest == NULL;
   uint64_t patience =
       rehearsal_judge_sees_restart(judge) && is_alone ? ONE_SECOND : NUDGE_AT_LATEST;
-  if (now - stage->clock_stands_since < patience || now - stage->last_nudge < ONE_SECOND)
+  if (stopwatch_time(stage) - stage->awaits_clock_since < patience ||
+      now - stage->last_nudge < ONE_SECOND)
     return;
   server_advance(stage->server, NUDGE);
   stage->standing_clock = world_now(judge->world);
@@ -205,7 +213,9 @@ static void nudge_clock(struct stage *stage, uint64_t now) {
 }
 
 /* Returns false if the run goes on. */
-static bool find_ending(struct stage *stage, uint64_t now, enum rehearsal_ending *ending) {
+static bool find_ending(struct stage *stage, enum rehearsal_ending *ending) {
+  uint64_t now = stopwatch_time(stage);
+  uint64_t silence = now - stage->last_call;
   if (stage->read_input == 0 && rehearsed_process_has_read(&stage->process))
     stage->read_input = now;
   if (server_generation(stage->server) != 0)
@@ -218,9 +228,10 @@ static bool find_ending(struct stage *stage, uint64_t now, enum rehearsal_ending
     *ending = ENDING_ASKS;
   else if (world_now(stage->outcome->judge.world) >= waiting_ends(stage))
     *ending = ENDING_WAITS;
-  else if (real_time_is_up(&stage->real_time, stage->server, stage->process.child.pid, now))
+  else if (real_time_is_up(&stage->real_time, stage->server, stage->process.child.pid,
+                           real_time(NULL), silence))
     *ending = ENDING_POLLS;
-  else if (now - stage->last_call >= REHEARSAL_SILENT_MINUTES * ONE_MINUTE &&
+  else if (silence >= REHEARSAL_SILENT_MINUTES * ONE_MINUTE &&
            !(stage->real_time.follows && rehearsal_moves_are_under_way(&stage->outcome->judge)))
     *ending = ENDING_SILENT;
   else if (now - stage->started >= stage->order->time_limit)
@@ -238,13 +249,15 @@ static bool has_no_time_limit(const struct stage *stage) {
 }
 
 static void wake_loop(uv_timer_t *timer) {
+  run_stopwatch_look(timer->data);
   uv_stop(timer->loop);
 }
 
 static enum rehearsal_ending serve_command_to_end(struct stage *stage, struct serve_loop *serving) {
   enum rehearsal_ending ending = ENDING_EXITED;
-  stage->started = stage->last_call = real_time(NULL);
-  while (!find_ending(stage, real_time(NULL), &ending)) {
+  run_stopwatch_look(&stage->stopwatch);
+  stage->started = stage->last_call = stopwatch_time(stage);
+  while (!find_ending(stage, &ending)) {
     real_time_update(&stage->real_time, stage->server, &stage->outcome->judge, real_time(NULL));
     nudge_clock(stage, real_time(NULL));
     serve_loop_take_turn(serving);
@@ -280,6 +293,7 @@ static void conclude_run(struct stage *stage) {
     server_advance(stage->server, SETTLING_TIME);
   }
   rehearsal_judge_conclude(&outcome->judge);
+  outcome->has_failed_move = stage->healthy != NULL && rehearsal_moves_met_fault(&outcome->judge);
 }
 
 static bool announce_server(struct listeners *listeners) {
@@ -309,7 +323,7 @@ static void serve_run(struct stage *stage) {
                                 .connection_limit = serve_open_files_limit() / 2};
   char **command = stage->order->command;
   struct script_sandbox *sandbox = stage->order->sandbox;
-  uv_timer_t look;
+  uv_timer_t look = {.data = &stage->stopwatch};
   serve_loop_begin(&serving);
   rehearsal_worker_defer_signals(false);
   if (sandbox == NULL)
@@ -340,7 +354,7 @@ static void serve_run(struct stage *stage) {
   serve_loop_end(&serving);
 }
 
-static void add_gaps(const struct gap_record *from, struct gap_record *to) {
+void rehearsal_add_gaps(const struct gap_record *from, struct gap_record *to) {
   struct text lines = {0};
   gap_record_write(from, &lines);
   gap_record_read(to, text_get(&lines));
@@ -374,13 +388,13 @@ static void collect_gaps(struct stage *stage) {
   const struct rehearsal_judge *judge = &outcome->judge;
   struct gap_record *gaps = &outcome->gaps;
   size_t before_finding = outcome->gaps_before_finding, kept = 0;
-  add_gaps(server_gaps(stage->server), gaps);
+  rehearsal_add_gaps(server_gaps(stage->server), gaps);
   if (judge->survival.node != CLUSTER_NONE)
     gap_record_add(gaps, "behaviour", REHEARSAL_SURVIVAL_GAP, judge->survival.place, 1);
   if (judge->overtaken_job.name[0] != '\0')
     gap_record_add(gaps, "behaviour", REHEARSAL_JOB_GAP, judge->overtaken_job.place, 1);
   add_missing_code(&outcome->facts, gaps);
-  add_gaps(gaps, stage->order->gaps);
+  rehearsal_add_gaps(gaps, stage->order->gaps);
   for (size_t i = 0; i < gaps->count; i++)
     if (!rehearsal_allows_gap(gaps->gaps[i].kind, gaps->gaps[i].name))
       gaps->gaps[kept++] = gaps->gaps[i];
@@ -424,6 +438,7 @@ void rehearsal_stage_run(const struct rehearsal_order *order, const struct world
   }
   script_output_add_plain(&outcome->tail, text_get(&stage.process.tail));
   text_free(&stage.process.tail);
+  run_stopwatch_free(&stage.stopwatch);
   outcome->judge.world = NULL;
   outcome->clock = stage.real_time;
   server_close(stage.server);

@@ -30,7 +30,7 @@ enum { REHEARSAL_WAIT_HOURS = 3, REHEARSAL_SILENT_MINUTES = 2 };
 
 struct rehearsal_order {
   char **command;
-  uint64_t time_limit; /* microseconds of real time */
+  uint64_t time_limit; /* microseconds on the stopwatch of the run */
   bool shows_output;
   struct gap_record *gaps;               /* receives those of the run */
   struct script_sandbox *sandbox;        /* or NULL */
@@ -43,6 +43,7 @@ struct rehearsal_outcome {
   enum rehearsal_ending ending;
   int exit_code, signal;         /* with ENDING_EXITED; see rehearsed_process.h */
   bool is_repairing;             /* Storage Spaces Direct, when the command ended */
+  bool has_failed_move;          /* see rehearsal_moves_met_fault(); false in a healthy run */
   struct text tail;              /* of the command's output */
   struct change_summary changes; /* of a healthy run in the sandbox */
   struct script_facts facts;
@@ -60,6 +61,8 @@ static inline bool rehearsal_was_cut_short(const struct rehearsal_outcome *outco
 /* Runs the command on a copy of `world`. `healthy` is as for rehearsal_judge_begin(). */
 void rehearsal_stage_run(const struct rehearsal_order *order, const struct world *world,
                          const struct rehearsal_judge *healthy, struct rehearsal_outcome *outcome);
+
+void rehearsal_add_gaps(const struct gap_record *from, struct gap_record *to);
 
 void rehearsal_outcome_free(struct rehearsal_outcome *outcome);
 

@@ -1,6 +1,7 @@
 #include "tools/command/rehearse/rehearsal_worker.h"
 
 #ifndef _WIN32
+#include "sim/pace/pace.h"
 #include "tools/command/subcommands.h"
 #include <errno.h>
 #include <signal.h>
@@ -38,11 +39,18 @@ void rehearsal_worker_defer_signals(bool defers) {
   (void)sigprocmask(defers ? SIG_BLOCK : SIG_UNBLOCK, &set, NULL);
 }
 
-bool rehearsal_worker_begin(void) {
+int rehearsal_worker_fork(void) {
+  pid_t parent = getpid();
   (void)fflush(NULL);
+  pid_t child = fork();
+  if (child == 0)
+    parent_of_worker = parent;
+  return child;
+}
+
+bool rehearsal_worker_begin(void) {
   (void)signal(SIGCHLD, SIG_DFL); /* if it were ignored, the worker's exit code would be lost */
-  parent_of_worker = getpid();
-  worker = fork();
+  worker = rehearsal_worker_fork();
   if (worker > 0)
     _exit(await_worker());
   rehearsal_worker_defer_signals(true);
@@ -52,5 +60,15 @@ bool rehearsal_worker_begin(void) {
 
 bool rehearsal_worker_is_orphan(void) {
   return getppid() != parent_of_worker;
+}
+
+bool rehearsal_worker_is_interrupted(void) {
+  sigset_t pending;
+  (void)sigpending(&pending);
+  for (size_t i = 0; i < sizeof numbers / sizeof numbers[0]; i++)
+    if (sigismember(&pending, numbers[i]) == 1 &&
+        (numbers[i] != SIGHUP || !pace_hang_up_is_ignored()))
+      return true;
+  return rehearsal_worker_is_orphan();
 }
 #endif

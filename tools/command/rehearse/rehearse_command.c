@@ -1,5 +1,6 @@
 /* wsfcsim rehearse: runs a maintenance script under standard faults, and says what it risks. */
 #include "sim/rehearsal/rehearsal_cluster.h"
+#include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_runs.h"
 #include "tools/command/rehearse/rehearsed_cluster.h"
@@ -72,7 +73,11 @@ static const struct command_option rehearse_option_table[] = {
      .help = "Writes a JUnit report with a test for each run."},
     {"--time-limit", OPTION_QUANTITY("DURATION", struct rehearse_settings, time_limit),
      .quantity = QUANTITY_DURATION, .least = 1,
-     .help = "Ends a run after so much real time (default 30min)."},
+     .help = "Ends a run after so much real time (default 30min). Waiting for a processor does not "
+             "count."},
+    {OPTION_JOBS(struct rehearse_settings, jobs),
+     .help = "Number of runs at a time (default: up to one per processor). It does not change the "
+             "report. Without the sandbox, there is always one at a time."},
     {"--yes", OPTION_FLAG(struct rehearse_settings, yes),
      .help = "Agrees to the questions that a PowerShell script asks in the healthy run, and to the "
              "same ones in the other runs."},

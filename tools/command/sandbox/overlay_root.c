@@ -232,7 +232,7 @@ bool overlay_root_mount(struct overlay_root *root) {
   for (const char *folder = NULL; (folder = string_list_next(root->wanted, folder)) != NULL;)
     imitate_way(root, folder);
   /* A whiteout, because a script that lists /tmp would get an error for each layer. */
-  if (mknod(below_root(root, root->folder, inner), S_IFCHR, 0) == 0)
+  if (mknod(below_root(root, root->hidden, inner), S_IFCHR, 0) == 0)
     mark_as_scaffold(root, inner);
   return rebuild_folder(root, "/") &&
          (!root->scaffold.items.failed || confinement_refuse(root->subcommand, "out of memory."));

@@ -10,7 +10,8 @@
 struct overlay_root {
   /* Set by the owner */
   const char *subcommand;
-  const char *folder;               /* an empty one, which the root does not show */
+  const char *folder;               /* an empty one */
+  const char *hidden;               /* that folder or one above it, which the root does not show */
   const struct string_list *wanted; /* folders that scripts use; the first is the current one */
   /* Zero at first */
   struct mount_table mounts;

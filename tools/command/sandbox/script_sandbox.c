@@ -33,6 +33,9 @@ struct script_sandbox {
   struct string_list wanted; /* see struct overlay_root */
   struct host_folders files; /* has a folder for each run */
   bool has_unkept_files;
+  /* Only in a fork; else empty */
+  char folder_of_forks[FILE_PATH_SIZE];
+  struct string_list restore_tmpdir; /* options of bwrap */
   struct overlay_root root;
   struct string_list wrapper; /* bwrap and its options; empty between runs */
 };
@@ -165,7 +168,29 @@ void script_sandbox_close(struct script_sandbox *sandbox) {
   if (!sandbox->has_unkept_files)
     host_folders_remove(&sandbox->files);
   string_list_free(&sandbox->wanted);
+  string_list_free(&sandbox->restore_tmpdir);
   free(sandbox);
+}
+
+/* --- runs side by side --- */
+
+bool script_sandbox_prepare_forks(struct script_sandbox *sandbox) {
+  return session_variable(GAP_FILE_VARIABLE)[0] == '\0' &&
+         host_folders_get(&sandbox->files) != NULL;
+}
+
+bool script_sandbox_separate(struct script_sandbox *sandbox) {
+  const char *tmpdir = getenv("TMPDIR");
+  if (tmpdir != NULL)
+    ADD_WORDS(&sandbox->restore_tmpdir, "--setenv", "TMPDIR", tmpdir);
+  else
+    ADD_WORDS(&sandbox->restore_tmpdir, "--unsetenv", "TMPDIR");
+  memcpy(sandbox->folder_of_forks, sandbox->files.current, sizeof sandbox->folder_of_forks);
+  sandbox->files = (struct host_folders){.purpose = sandbox->files.purpose};
+  if (sandbox->restore_tmpdir.items.failed || setenv("TMPDIR", sandbox->folder_of_forks, 1) != 0)
+    return confinement_refuse(sandbox->subcommand, "out of memory.");
+  /* The mounts of another run would change how this one's root is built. */
+  return overlay_root_unshare(sandbox->subcommand);
 }
 
 /* --- each run --- */
@@ -212,6 +237,8 @@ static void add_identity(const struct script_sandbox *sandbox, struct string_lis
     ADD_WORDS(words, "--uid", "65534", "--gid", "65534");
   ADD_WORDS(words, "--setenv", UNCONFINED_VARIABLE, "1");
   ADD_WORDS(words, "--setenv", SANDBOX_VARIABLE, sandbox->files.current);
+  for (const char *word = NULL; (word = string_list_next(&sandbox->restore_tmpdir, word)) != NULL;)
+    string_list_add(words, word);
   if (path_lies_within(sandbox->files.parent, "/dev"))
     ADD_WORDS(words, "--setenv", "TMPDIR", "/dev/shm");
 }
@@ -225,6 +252,8 @@ bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const 
                                         .wanted = &sandbox->wanted};
   if (sandbox->root.folder == NULL)
     return confinement_refuse(sandbox->subcommand, "no temporary folder can be created.");
+  sandbox->root.hidden =
+      sandbox->folder_of_forks[0] != '\0' ? sandbox->folder_of_forks : sandbox->root.folder;
   if (!overlay_root_mount(&sandbox->root))
     return false;
   snprintf(root, sizeof root, "%s" OVERLAY_ROOT_NAME, sandbox->root.folder);
@@ -282,6 +311,16 @@ struct script_sandbox *script_sandbox_open(const char *subcommand, char *const *
   (void)subcommand;
   (void)command;
   return NULL;
+}
+
+bool script_sandbox_prepare_forks(struct script_sandbox *sandbox) {
+  (void)sandbox;
+  return false;
+}
+
+bool script_sandbox_separate(struct script_sandbox *sandbox) {
+  (void)sandbox;
+  return false;
 }
 
 bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const *shared) {

@@ -17,6 +17,15 @@ bool script_sandbox_enter(const char *subcommand);
  * NULL on failure. */
 struct script_sandbox *script_sandbox_open(const char *subcommand, char *const *command);
 
+/* For runs side by side, call this between runs and then fork. Returns false if such runs would
+ * share a real file, or on failure. */
+bool script_sandbox_prepare_forks(struct script_sandbox *sandbox);
+
+/* Makes the fork's copy a sandbox of its own. All temporary files of the fork then go to a folder
+ * that no run sees, and that the original sandbox removes. Prints a refusal and returns false on
+ * failure. Call script_sandbox_close() in either case. */
+bool script_sandbox_separate(struct script_sandbox *sandbox);
+
 /* Mounts the files of a run. Only the server's socket, the gap file and the paths of `shared` lead
  * out; that list ends with NULL. Prints a refusal and returns false on failure. Call
  * script_sandbox_end_run() in either case. */

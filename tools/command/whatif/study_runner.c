@@ -2,6 +2,7 @@
 #include "sim/requests/world.h"
 #include "sim/scenario/language/other_release.h"
 #include "sim/whatif/shard.h"
+#include "tools/command/common/options.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_folder.h"
 #include "tools/command/whatif/study_jobs.h"
@@ -11,7 +12,6 @@
 #include "tools/command/whatif/trial_guard.h"
 #include <stdio.h>
 #include <stdlib.h>
-#include <uv.h>
 
 enum {
   TRIALS_OF_A_JOB = 50, /* minimum, because each job has to build the cluster first */
@@ -95,12 +95,8 @@ static int run_parts(const struct study_order *order, const struct study_trials 
 /* A database gets one job by default, because it could change between the reads of several jobs. */
 static size_t jobs_worth(const struct study_order *order, const struct study *study,
                          size_t trials) {
-  size_t jobs = (size_t)order->jobs;
   size_t worth = study->database != NULL ? 1 : trials / TRIALS_OF_A_JOB;
-  if (jobs == 0) {
-    jobs = uv_available_parallelism();
-    jobs = jobs < worth ? jobs : worth;
-  }
+  size_t jobs = option_count_jobs(order->jobs, worth);
   return jobs < trials ? jobs : trials;
 }
 

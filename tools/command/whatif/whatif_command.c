@@ -20,7 +20,7 @@
 #include <string.h>
 #include <uv.h>
 
-enum { TRIALS_MAX = 1000000, JOBS_MAX = 1024, ERROR_ROOM = 1024 };
+enum { TRIALS_MAX = 1000000, ERROR_ROOM = 1024 };
 
 struct whatif {
   struct study_order order;
@@ -75,7 +75,7 @@ static const struct command_option trial_option_table[] = {
     {"--seed", OPTION_QUANTITY("N", struct whatif, order.seed), .least = 1,
      .help = "Seed of the first trial (default 1). Each further trial adds 1, so an independent "
              "run needs a seed that is larger by the number of trials."},
-    {"--jobs", OPTION_QUANTITY("N", struct whatif, order.jobs), .least = 1, .most = JOBS_MAX,
+    {OPTION_JOBS(struct whatif, order.jobs),
      .help =
          "Number of processes (default: up to one per processor). It does not change the results."},
     {"--no-guesses", OPTION_FLAG(struct whatif, order.no_guesses),
