@@ -26,10 +26,11 @@ report() (
 )
 
 # The cluster's clock follows the wall clock for other programs than PowerShell, so their times vary with one job too.
-hide_times() {
+# So does the random name of the hosts' folder, which such a command may write to.
+hide_chance() {
   case " $* " in
   *' -- pwsh '*) cat ;;
-  *) sed -E 's/\+([0-9]+ (h|min) )*[0-9]+ (s|min) +/+TIME  /g; s/ (in|after|for) [0-9.]+ (s|min)/ \1 TIME/g' ;;
+  *) sed -E -e 's/wsfcsim-hosts-[[:alnum:]]+/HOSTS/' -e 's/\+([0-9]+ (h|min) )*[0-9]+ (s|min) +/+TIME  /g; s/ (in|after|for) [0-9.]+ (s|min)/ \1 TIME/g' ;;
   esac
 }
 
@@ -39,11 +40,11 @@ compare() (
   printf '%s\n' "$*" >"$record/command"
   # The lock keeps a test's many rehearsals from starting all at once.
   exec 9>"$folder/lock" && flock 9
-  report 1 "$@" 9>&- | hide_times "$@" >"$record/1"
+  report 1 "$@" 9>&- | hide_chance "$@" >"$record/1"
   for _ in $(seq "$(nproc)"); do
     while [ -e "$folder/busy" ] && [ ! -e "$record/4" ] && kill -0 $$; do :; done &
   done
-  report 4 "$@" 9>&- | hide_times "$@" >"$record/part" && mv "$record/part" "$record/4"
+  report 4 "$@" 9>&- | hide_chance "$@" >"$record/part" && mv "$record/part" "$record/4"
   wait
   diff -u "$record/1" "$record/4" >"$record/difference" && : >"$record/same"
 )

@@ -207,6 +207,9 @@ expect 2 'asks a question' rehearse 'while read -r answer; do :; done'
 expect 2 'Still running at the --time-limit' rehearse 'yes' --time-limit 2s
 expect 2 'Still running at the --time-limit' rehearse 'trap "" TERM; echo $$ >deaf; while :; do sleep 1; done' --time-limit 2s
 expect 0 '' is_gone deaf
+# What a command says while it is being ended is a matter of chance, and no part of the report.
+expect 2 '^early$' rehearse 'trap "" TERM; echo early; tell "advance 4h"; echo late'
+lacks '^late'
 
 # A client that sleeps in real time sees its host come back.
 expect 0 '^healthy +note +Restarted HV1 ' rehearse "$drain"'; tell "shutdown HV1 restart"

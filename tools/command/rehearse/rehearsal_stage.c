@@ -340,6 +340,7 @@ static void serve_run(struct stage *stage) {
   stage->has_ended = true;
   rehearsal_worker_defer_signals(true);
   rehearsal_litter_note_processes();
+  rehearsed_process_complete_tail(&stage->process);
   listeners_close(&listeners); /* what a command does while it is being ended does not count */
   rehearsal_tasks_end(&stage->tasks);
   conclude_run(stage);

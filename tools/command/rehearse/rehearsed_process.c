@@ -15,6 +15,9 @@
 
 enum { TAIL_SIZE = 2000, GRACE_TURNS = 200, TURN_MILLISECONDS = 10 };
 
+/* A pipe holds at most 1 MiB, and a command may never stop writing. */
+enum { READS_OF_FULL_PIPE = 64 };
+
 /* --- the environment --- */
 
 static bool ends_with(const char *text, const char *end) {
@@ -70,6 +73,8 @@ static void take_output(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffe
     return;
   if (process->shows_output && fwrite(buffer->base, 1, (size_t)size, stdout) > 0)
     (void)fflush(stdout);
+  if (process->is_tail_complete)
+    return;
   text_add_n(&process->tail, buffer->base, (size_t)size);
   if (process->tail.used <= TAIL_SIZE)
     return;
@@ -77,6 +82,20 @@ static void take_output(uv_stream_t *stream, ssize_t size, const uv_buf_t *buffe
   size_t part_of_line = strcspn(text_get(&process->tail), "\n") + 1;
   if (part_of_line < process->tail.used)
     text_skip(&process->tail, part_of_line);
+}
+
+void rehearsed_process_complete_tail(struct rehearsed_process *process) {
+  const uv_buf_t buffer = uv_buf_init(process->buffer, sizeof process->buffer);
+  uv_os_fd_t pipe = -1;
+  if (!process->runs || uv_fileno((uv_handle_t *)&process->output, &pipe) != 0)
+    return;
+  for (int i = 0; i < READS_OF_FULL_PIPE; i++) {
+    ssize_t size = read(pipe, buffer.base, buffer.len);
+    if (size <= 0)
+      break;
+    take_output((uv_stream_t *)&process->output, size, &buffer);
+  }
+  process->is_tail_complete = true;
 }
 
 /* The standard input holds one blank and never a line end. A prompt therefore waits, instead of

@@ -13,6 +13,7 @@ struct rehearsed_process {
   int exit_code;    /* 128 + the number of a signal that ended it */
   int signal;       /* that number, or 0 */
   struct text tail; /* the end of its output and errors */
+  bool is_tail_complete;
   uv_process_t child;
   uv_pipe_t output;
   uv_file input[2];
@@ -34,6 +35,10 @@ bool rehearsed_process_has_read(const struct rehearsed_process *process);
 
 /* Forgets such a read, because the command went on without an answer. */
 void rehearsed_process_forget_read(const struct rehearsed_process *process);
+
+/* Call it before the command loses its server. Whether a command that still runs complains of that
+ * before it is killed is a matter of chance, so `tail` takes no later output. */
+void rehearsed_process_complete_tail(struct rehearsed_process *process);
 
 /* Ends the command and all that it has started. `tail` and `exit_code` stay; free the first. */
 void rehearsed_process_end(struct rehearsed_process *process, uv_loop_t *loop);
