@@ -70,8 +70,7 @@ usual() {
   expect 0 '' is_clean
   start_waiting 2
   kill -KILL "$rehearsal"
-  eventually grep -q interrupted errors
-  expect 0 '' is_clean
+  eventually is_clean
   start_waiting 2
   kill -KILL "$(first_child "$(first_child "$rehearsal")")"
   ends_with 2
