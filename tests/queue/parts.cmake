@@ -142,6 +142,8 @@ compare_jobs(rehearse release busy sh tests/rehearsal/rehearse.sh COPY/wsfcsim $
 compare_jobs(replaced-steps release busy sh tests/rehearsal/replaced_steps.sh COPY/wsfcsim ${quick}/tests/maintainer COPY.work)
 compare_jobs(outputs release busy sh tests/outputs/compare.sh COPY/wsfcsim COPY.work tests/outputs/rehearsals.txt)
 compare_jobs(migration-note release busy sh tests/library/migration_note.sh COPY/wsfcsim ${quick}/tests/move_vm)
+compare_jobs(c-tutorial release busy env CMAKE_PREFIX_PATH=${quick} PKG_CONFIG_PATH=${quick} LD_LIBRARY_PATH=${quick}
+  sh -c [[PATH=$0:$PATH exec sh "$@"]] COPY tests/manual/c_tutorial.sh ${root}/docs COPY.work)
 compare_jobs(promises release busy sh tests/promises/promises.sh COPY ${root} COPY.work)
 foreach(file rehearsal rehearsed_messages rehearsed_questions rehearsed_scripts tutorials)
   compare_jobs(pester-${file} release busy

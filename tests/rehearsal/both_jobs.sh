@@ -1,7 +1,7 @@
 #!/bin/sh
 # Stands in for wsfcsim in the folder that compare_jobs.sh makes. Before a test's rehearsal, it runs that rehearsal with
 # --jobs 1 and --jobs 4, and records whether the reports differ. Both are in the sandbox, so the test's files stay as they are.
-folder=${0%/*}
+folder=$(dirname "$(readlink -f "$0")")
 
 # Without a second run there are no jobs. The last two kinds of rehearsal end only by a signal.
 # shellcheck disable=SC2016 # the rehearsed shell expands $PPID
