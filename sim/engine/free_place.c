@@ -78,6 +78,16 @@ static enum object_kind created_by(enum event_kind kind) {
   }
 }
 
+bool free_place_may_have_read_log(const struct engine *engine) {
+  const struct cluster *cluster = engine->cluster;
+  for (unsigned event = 0; event < EVENT_KIND_COUNT; event++) {
+    enum object_kind kind = created_by((enum event_kind)event);
+    if (kind != OBJECT_KIND_COUNT && cluster->count[kind] == cluster_limit(&cluster->limits, kind))
+      return true;
+  }
+  return false;
+}
+
 struct event free_place_for(const struct engine *engine, const struct event *event) {
   const struct cluster *cluster = engine->cluster;
   struct event placed = *event;

@@ -8,4 +8,8 @@
  * choice depends only on the state, so it is reproducible. */
 struct event free_place_for(const struct engine *engine, const struct event *event);
 
+/* Whether a table is full.  Until then, no step has depended on the event log or the notifications.
+ */
+bool free_place_may_have_read_log(const struct engine *engine);
+
 #endif

@@ -1,6 +1,7 @@
 /* The log and the marks of a world's history.  The passing of time is not logged: each change
  * records how many instants came before it, and a replay runs timers until it gets there. */
 #include "sim/requests/world_history.h"
+#include "sim/engine/free_place.h"
 #include "sim/requests/checkpoint_list.h"
 #include "sim/requests/world_state.h"
 #include <stdlib.h>
@@ -481,8 +482,11 @@ struct world *world_history_beginning(const struct world *world) {
   assert(world_history_is_whole(world));
   const struct world_checkpoint *first = &world->history->checkpoints.items[0];
   struct world *beginning = world_copy(&(struct world){.engine = first->engine});
-  if (beginning != NULL)
-    checkpoint_put_back_texts(first, beginning->engine);
+  if (beginning == NULL)
+    return NULL;
+  checkpoint_put_back_texts(first, beginning->engine);
+  if (world->engine->unreported || !free_place_may_have_read_log(world->engine))
+    world_leave_unreported(beginning);
   return beginning;
 }
 

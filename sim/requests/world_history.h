@@ -96,7 +96,8 @@ bool world_history_replays(const struct world *world);
  */
 bool world_history_is_whole(const struct world *world);
 
-/* Returns a new world in the state in which the history began, or NULL if memory runs out. */
+/* Returns a new world in the state in which the history began, or NULL if memory runs out.  It may
+ * keep no event log and no notifications. */
 struct world *world_history_beginning(const struct world *world);
 
 /* Brings that world to the present, so that its watchers hear every step.  `world` is not changed.

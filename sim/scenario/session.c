@@ -259,7 +259,7 @@ static const char *line_of_transcript(const void *from, size_t index) {
 static void follow(struct session *session, const struct transcript *transcript, size_t count) {
   session->scenario->course =
       (struct scenario_course){line_of_transcript, transcript, count, session->base};
-  session->scenario->history_checkpoints = session->start == 0 ? CHECKPOINTS : 0;
+  session->scenario->history_checkpoints = session->start == 0 && !session->held ? CHECKPOINTS : 0;
 }
 
 /* A line whose waiting begins now.  A comment is a line as well. */

@@ -50,6 +50,15 @@ printf '%s\n' 'include large.scn' 'fault host H11 crash' 'check downtime * below
 expect 1 ' 1 difference' wsfcsim run crash.scn
 said 'check failed: v1499 will be down for at least 60\.0+ s'
 
+# The event log decides which place of a removed object is used again, so the history needs it then.
+{
+  echo 'include hundred.scn'
+  seq 140 | sed 's/.*/New-ClusterGroupSet S& | Out-Null\nRemove-ClusterGroupSet S&/'
+  seq 12200 | sed 's/.*/Add-ClusterGroup G& | Out-Null\nRemove-ClusterGroup G& -Force/'
+  echo 'check never role v* State Failed'
+} >reused.scn
+expect 0 ' 0 differences' wsfcsim run reused.scn
+
 # --- a lab watches each object, also after undo and under a new name ---
 cat >lab.scn <<'END'
 title "Many VMs"

@@ -48,8 +48,9 @@ bool check_pattern_matches(struct scenario *scenario, enum object_kind kind,
     }
   if (!is_watched)
     return matches > 0 || scenario_find(scenario, pattern, kind, last);
-  return matches > 0 || scenario_bad(scenario, pattern->column, "'%s' matches no %s", pattern->text,
-                                     kind == OBJECT_VM ? "virtual machine" : "object");
+  return matches > 0 ||
+         scenario_bad(scenario, pattern->column, "'%s' matches 0 %s: expected at least 1",
+                      pattern->text, kind == OBJECT_VM ? "virtual machines" : "objects");
 }
 
 /* With a pattern, one of its objects shows whether the property exists. */

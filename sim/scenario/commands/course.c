@@ -139,7 +139,6 @@ static bool repeat_history(struct scenario *scenario, struct play *play, uint64_
   bool ok = world != NULL && play->past != NULL;
   if (ok) {
     play->past->world = world;
-    world_leave_unreported(world);
     *lasted = world_now(scenario->world) - world_now(world);
     on_world(play, world);
     look(play);
