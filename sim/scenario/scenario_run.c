@@ -312,7 +312,7 @@ static struct scenario_result run_file(const char *path, const struct scenario_f
   }
   scenario->file = file;
   scenario->file_digest = file->digest;
-  scenario->history_checkpoints = has_course_check(file) ? 2 : 0;
+  scenario->wants_history = has_course_check(file);
   size_t i = 0;
   if (options->elsewhere == NULL)
     note_other_release(path, file, &result.notes);

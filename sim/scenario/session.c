@@ -1,5 +1,6 @@
 #include "sim/scenario/session.h"
 #include "sim/requests/world_history.h"
+#include "sim/requests/world_steps.h"
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
@@ -259,7 +260,6 @@ static const char *line_of_transcript(const void *from, size_t index) {
 static void follow(struct session *session, const struct transcript *transcript, size_t count) {
   session->scenario->course =
       (struct scenario_course){line_of_transcript, transcript, count, session->base};
-  session->scenario->history_checkpoints = session->start == 0 && !session->held ? CHECKPOINTS : 0;
 }
 
 /* A line whose waiting begins now.  A comment is a line as well. */
@@ -343,6 +343,14 @@ static bool commit(struct session *session) {
   return false;
 }
 
+/* Whether each step so far has defined a host or a network.  No check of the history counts those.
+ */
+static bool has_only_hardware(const struct world *world) {
+  const uint32_t *count = world_cluster(world)->count;
+  return world_now(world) == 0 &&
+         world_record_count(world) == count[OBJECT_NODE] + count[OBJECT_NETWORK];
+}
+
 /* Marks the world as the result of `count` lines.  If that fails, going back only takes longer. */
 static void mark(struct session *session, size_t count) {
   struct world *world = session->scenario->world;
@@ -357,7 +365,8 @@ static void mark(struct session *session, size_t count) {
     (void)world_history_mark(world, count);
   else if (session->start == 0)
     session->scenario->history_is_course =
-        world_history_begin(world, count, CHECKPOINTS, NULL) && count == 0;
+        world_history_begin(world, count, CHECKPOINTS, NULL) &&
+        (count == 0 || (session->base == NULL && has_only_hardware(world)));
 }
 
 static size_t common_lines(const struct transcript *a, const struct transcript *b) {

@@ -138,13 +138,6 @@ static struct world *new_world_with_cautions(const struct scenario *scenario) {
   return world;
 }
 
-/* No line may go back to the history's first mark, because there was no world before this line. */
-static void begin_history_of_course(struct scenario *scenario, struct world *world) {
-  scenario->history_is_course =
-      scenario->history_checkpoints > 0 &&
-      world_history_begin(world, WORLD_NO_POSITION - 1, scenario->history_checkpoints, NULL);
-}
-
 bool scenario_need_world(struct scenario *scenario) {
   const struct scenario_options *options = scenario->options;
   char error[400];
@@ -160,7 +153,6 @@ bool scenario_need_world(struct scenario *scenario) {
       return scenario_bad(scenario, 1, "out of memory");
     scenario->world = scenario->blank;
     scenario->blank = NULL;
-    begin_history_of_course(scenario, scenario->world);
     scenario->backend = sim_backend_open(scenario->world);
     scenario_mark(scenario, scenario->current, 0);
     return true;
@@ -175,7 +167,7 @@ bool scenario_need_world(struct scenario *scenario) {
     world_destroy(world);
     return false;
   }
-  begin_history_of_course(scenario, world);
+  scenario->history_is_course = scenario->wants_history && world_history_begin(world, 0, 2, NULL);
   scenario_adopt(scenario, world);
   scenario_mark(scenario, scenario->current, 0);
   return true;

@@ -72,10 +72,8 @@ struct scenario {
   uint64_t file_digest; /* of the file that runs; 0 in a session */
   size_t current;       /* command */
   struct scenario_course course;
-  /* Unless it is 0, a new world gets a history with so many checkpoints.  While that history lasts,
-   * it stands for `course`, and is much quicker to repeat. */
-  unsigned history_checkpoints;
-  bool history_is_course;
+  bool wants_history;        /* a new world gets one */
+  bool history_is_course;    /* it can stand for `course`, and is much quicker to repeat */
   size_t lines_without_task; /* so many lines of `course` need not be searched again */
   struct world *world; /* made by the first command that needs it; none where `backend` has none */
   struct world *blank; /* a session's world while all its commands are undone; else NULL */
