@@ -151,7 +151,13 @@ only_in_0_6_0() {
   same_tables kept/namesakes-results/cluster-2 namesakes-results/cluster-2
   expect 0 '^# Lima/Cluster01' ask_about_namesakes --all --out namesakes-overview
   # These trials run again, and today's rules take more events for the same figures.
-  keeps_values kept/namesakes-overview namesakes-overview "(type <> 'text' OR key = 'name') AND key <> 'events'"
+  keeps_values kept/namesakes-overview namesakes-overview \
+    "(type <> 'text' OR key = 'name') AND key <> 'events' AND NOT (fullkey LIKE '%.year.%' AND type IN ('real', 'integer'))"
+  # Years skip the retries of stranded VMs.  That moves their figures a little, and another trial has the most events.
+  expect 0 '^[1-9][0-9]{2,}\|0$' sqlite3 :memory: "SELECT count(*), sum(abs(now.atom - old.atom) > 0.02 * abs(old.atom) OR now.atom IS NULL)
+    FROM json_tree(CAST(readfile('kept/namesakes-overview/summary.json') AS TEXT)) AS old
+    LEFT JOIN json_tree(CAST(readfile('namesakes-overview/summary.json') AS TEXT)) AS now USING (fullkey)
+    WHERE old.fullkey LIKE '%.year.%' AND old.type IN ('real', 'integer') AND old.key <> 'events' AND old.fullkey NOT LIKE '%slowest_trial%'"
 }
 
 only_in_0_7_0() {
