@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Contents } from '../source/connection';
 import { assertTidy } from './appearance';
-import { folder, gradesOf, type LabPage, setting, visit, writePage } from './lab_page';
+import { folder, gradesOf, type LabPage, servePages, setting, visit, writePage } from './lab_page';
 
 const VECTORS = join(setting('WSFCSIM_SOURCE'), 'tests/vectors/release-0.2.0/labs');
 const NOTICE = 'your work in another version of this lab';
@@ -229,20 +229,25 @@ void test('work that does not replay stays available', () =>
     (json) => json.replace('+Get-ClusterNode A', '+Get-ClusterNode X'),
   ));
 
-void test('an examination of 0.11.0 continues, and no other one gets its work', () => {
+void test('an examination of 0.11.0 continues, and no other one gets its work', async () => {
   const labs = ['first-live-migration', 'drain-before-a-reboot'].map((name) =>
     join(setting('WSFCSIM_SOURCE'), `scenarios/labs/${name}.scn`),
   );
-  const exam = writePage('exam.html', '--exam', ...labs);
-  return visitWith(exam, '../../release-0.11.0/labs/exam-browser.json', async (lab) => {
-    await assertState(lab, 'NODE1', 'Paused');
-    const grades = gradesOf(await lab.submitAll('Ann Lee'));
-    assert.match(grades, /^Ann Lee +first-live-migration +solved /m);
-    assert.match(grades, /^Ann Lee +drain-before-a-reboot +not solved /m);
+  writePage('exam.html', '--exam', ...labs);
+  // Both examinations must get the same storage.
+  await visitWith(
+    `${await servePages()}exam.html`,
+    '../../release-0.11.0/labs/exam-browser.json',
+    async (lab) => {
+      await assertState(lab, 'NODE1', 'Paused');
+      const grades = gradesOf(await lab.submitAll('Ann Lee'));
+      assert.match(grades, /^Ann Lee +first-live-migration +solved /m);
+      assert.match(grades, /^Ann Lee +drain-before-a-reboot +not solved /m);
 
-    writePage('exam.html', '--exam', labs[1] ?? '');
-    await lab.page.reload();
-    await lab.loaded();
-    await assertState(lab, 'NODE1', 'Up');
-  });
+      writePage('exam.html', '--exam', labs[1] ?? '');
+      await lab.page.reload();
+      await lab.loaded();
+      await assertState(lab, 'NODE1', 'Up');
+    },
+  );
 });
