@@ -83,7 +83,7 @@ static bool add_command(struct scenario_file *file, size_t *room) {
 }
 
 /* With those of included files.  A short line takes 30 times its size in memory. */
-enum { SCENARIO_LINES_MAX = 4000000 };
+enum { SCENARIO_LINES_MAX = 2000000 };
 
 /* `lines` counts those of all files of the scenario. */
 static bool parse_commands(const char *path, const char *bytes, size_t size, size_t *lines,
@@ -103,7 +103,7 @@ static bool parse_commands(const char *path, const char *bytes, size_t size, siz
   for (line.end = 0; next_line(bytes, size, line.end, &line); own_lines++)
     if (++*lines > SCENARIO_LINES_MAX)
       return wrong(error, room, path, own_lines + 1,
-                   "expected at most 4,000,000 lines in a scenario and its included files");
+                   "expected at most 2,000,000 lines in a scenario and its included files");
   *file = (struct scenario_file){.bytes = malloc(size + 1), .size = size};
   /* A command grows by one byte: two NULs take the place of its line end. */
   file->pieces = malloc(size + own_lines + 16);
