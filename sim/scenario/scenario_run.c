@@ -286,15 +286,6 @@ static void note_other_release(const char *path, const struct scenario_file *fil
   text_free(&note);
 }
 
-/* A history reserves the memory of a second world. */
-static bool has_course_check(const struct scenario_file *file) {
-  struct words words;
-  for (size_t i = 0; !file->has_task && i < file->count; i++)
-    if (words_begin(file->commands[i].text, "check", &words) && is_course_check(&words))
-      return true;
-  return false;
-}
-
 static struct scenario_result run_file(const char *path, const struct scenario_file *file,
                                        struct real_run *real,
                                        const struct scenario_options *options) {
@@ -312,7 +303,8 @@ static struct scenario_result run_file(const char *path, const struct scenario_f
   }
   scenario->file = file;
   scenario->file_digest = file->digest;
-  scenario->wants_history = has_course_check(file);
+  /* A history reserves the memory of a second world. */
+  scenario->wants_history = !file->has_task && course_check_is_among(file, 0, file->count);
   size_t i = 0;
   if (options->elsewhere == NULL)
     note_other_release(path, file, &result.notes);

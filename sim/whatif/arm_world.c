@@ -382,11 +382,7 @@ static void finish(struct arm_world *arm, uint64_t seed, struct outcome *outcome
 /* A check such as `never` or `downtime` replays the trial from its beginning. */
 static bool needs_history(const struct arm_world *arm) {
   struct study_part trial = arm->arm->trial;
-  struct words words;
-  for (size_t i = trial.first; i < trial.first + trial.count; i++)
-    if (words_begin(arm->study->file.commands[i].text, "check", &words) && is_course_check(&words))
-      return true;
-  return false;
+  return course_check_is_among(&arm->study->file, trial.first, trial.count);
 }
 
 /* A final check waits for the horizon if it follows the line `horizon`, or if it is about a history

@@ -6,6 +6,7 @@
 #include "sim/scenario/commands/impossible_value.h"
 #include "sim/scenario/commands/outage_forecast.h"
 #include "sim/scenario/commands/typed_check.h"
+#include "sim/scenario/language/scenario_file.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -327,6 +328,14 @@ static size_t find_for_check(const struct words *words) {
 
 bool is_course_check(const struct words *words) {
   return find_for_check(words) < CHECKS;
+}
+
+bool course_check_is_among(const struct scenario_file *file, size_t first, size_t count) {
+  struct words words;
+  for (size_t i = first; i < first + count; i++)
+    if (words_begin(file->commands[i].text, "check", &words) && is_course_check(&words))
+      return true;
+  return false;
 }
 
 bool course_check_begin(struct scenario *scenario, const struct words *words,

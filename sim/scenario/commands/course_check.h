@@ -79,6 +79,9 @@ struct course_sight {
 /* Whether a check command is a history check. */
 bool is_course_check(const struct words *words);
 
+/* Whether one of the file's `count` commands from `first` on is such a check. */
+bool course_check_is_among(const struct scenario_file *file, size_t first, size_t count);
+
 /* Parses the check; reports an error and returns false if it is invalid. `words` must outlive
  * `sight`. */
 bool course_check_begin(struct scenario *scenario, const struct words *words,
