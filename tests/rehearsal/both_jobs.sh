@@ -27,9 +27,10 @@ report() (
 
 # The cluster's clock follows the wall clock for other programs than PowerShell, so their times vary with one job too.
 # So does the random name of the hosts' folder, which such a command may write to.
+# A report can also quote a script's output, and Pester prints how long it took by the wall clock.
 hide_chance() {
   case " $* " in
-  *' -- pwsh '*) cat ;;
+  *' -- pwsh '*) sed -E -e 's/^(Discovery found .*|Tests completed) in [0-9.]+m?s/\1 in TIME/' -e 's/ [0-9.]+m?s \([0-9.]+m?s\|[0-9.]+m?s\)$/ TIME/' ;;
   *) sed -E -e 's/wsfcsim-hosts-[[:alnum:]]+/HOSTS/' -e 's/\+([0-9]+ (h|min) )*[0-9]+ (s|min) +/+TIME  /g; s/ (in|after|for) [0-9.]+ (s|min)/ \1 TIME/g' ;;
   esac
 }
