@@ -10,6 +10,7 @@ live=$root/scenarios/start-here/live-migration.scn
 
 "$wsfcsim" >overview
 expect 0 '' awk 'length > 80 || NR > 24 { exit 1 }' overview
+expect 0 '^Testing run Training lab Planning whatif Reference code $' awk 'NR > 2 && !/^ / { printf "%s %s ", $1, $2 }' overview
 "$wsfcsim" help man | sed 's/\\-/-/g' >manual
 "$wsfcsim" help completion >completion.bash
 
@@ -18,10 +19,10 @@ offers() {
   bash -c '. ./completion.bash; COMP_WORDS=(wsfcsim "$@"); COMP_CWORD=$#; _wsfcsim; echo "${COMPREPLY[*]}"' - "$@"
 }
 
-names=$(sed -n 's/^SUBCOMMAND(\(.*\))$/\1/p' "$root/tools/command/subcommands.def")
+names=$(sed -n 's/^SUBCOMMAND(.*, \(.*\))$/\1/p' "$root/tools/command/subcommands.def")
 expect 0 '^whatif$' echo "$names"
 for name in $names; do
-  expect 0 '' grep "^  wsfcsim $name " overview
+  expect 0 '' grep "^[A-Za-z]* *$name  " overview
   expect 0 "^Usage: wsfcsim $name " "$wsfcsim" help "$name"
   expect 0 "^Usage: wsfcsim $name " "$wsfcsim" "$name" -h
   expect 0 "^Usage: wsfcsim $name " "$wsfcsim" "$name" --help

@@ -12,7 +12,7 @@ enum {
   EXIT_STOPPED = 130
 };
 
-#define SUBCOMMAND(name) extern const struct subcommand name##_subcommand;
+#define SUBCOMMAND(use, name) extern const struct subcommand name##_subcommand;
 #include "tools/command/subcommands.def"
 #undef SUBCOMMAND
 

@@ -11,7 +11,7 @@
 #include <string.h>
 
 const struct subcommand *const subcommands[] = {
-#define SUBCOMMAND(name) &name##_subcommand,
+#define SUBCOMMAND(use, name) &name##_subcommand,
 #include "tools/command/subcommands.def"
 #undef SUBCOMMAND
     NULL};

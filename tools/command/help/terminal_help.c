@@ -5,6 +5,7 @@
 #include "tools/command/help/help_sentences.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
+#include <string.h>
 
 enum { HELP_COLUMN = 24 };
 
@@ -15,11 +16,20 @@ static int print_and_free(struct text *out) {
   return failed ? complain("help: out of memory") : EXIT_AS_EXPECTED;
 }
 
+/* The uses stand in a column and not above their commands, so that the list fits on 24 lines. */
 int terminal_help_overview(void) {
-  puts("wsfcsim simulates Windows failover clusters and the live migration of their VMs.\n"
+  static const char *const uses[] = {
+#define SUBCOMMAND(use, name) #use,
+#include "tools/command/subcommands.def"
+#undef SUBCOMMAND
+  };
+  puts("wsfcsim simulates Windows failover clusters and Hyper-V's live migration.\n"
        "Usage: wsfcsim COMMAND [ARGUMENTS] | help COMMAND | --version");
-  for (size_t i = 0; subcommands[i] != NULL; i++)
-    printf("  wsfcsim %-13s %s\n", subcommands[i]->name, subcommands[i]->summary);
+  for (size_t i = 0; subcommands[i] != NULL; i++) {
+    bool is_first = i == 0 || strcmp(uses[i], uses[i - 1]) != 0;
+    printf("%-10s %-13s %s\n", is_first ? uses[i] : "", subcommands[i]->name,
+           subcommands[i]->summary);
+  }
   return EXIT_AS_EXPECTED;
 }
 
