@@ -94,7 +94,7 @@ target_sources(wsfcsim-scenario PRIVATE ${catalog_tables})
 file(GLOB text_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/text/*.c)
 target_sources(wsfcsim-scenario PRIVATE ${text_sources})
 set_source_files_properties(${text_sources} PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE) # for uv.h
-target_link_libraries(wsfcsim-scenario PRIVATE PkgConfig::LIBUV)
+target_link_libraries(wsfcsim-scenario PRIVATE PkgConfig::LIBUV $<$<PLATFORM_ID:Darwin>:iconv>)
 set_property(SOURCE sim/scenario/language/program_version.c APPEND PROPERTY COMPILE_DEFINITIONS
   WSFCSIM_VERSION="${PROJECT_VERSION}" WSFCSIM_RELEASE="${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}")
 

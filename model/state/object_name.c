@@ -29,8 +29,7 @@ static uint32_t to_upper(uint32_t c) {
   return (uint32_t)((int32_t)c + upper[low].delta);
 }
 
-/* One of several bytes; UINT32_MAX where the bytes are not UTF-8. */
-static uint32_t next_wide_code_point(const char **text) {
+uint32_t object_text_take_wide(const char **text) {
   const uint8_t *p = (const uint8_t *)*text;
   uint32_t c = p[0];
   unsigned more = (c >> 5) == 6 ? 1 : (c >> 4) == 14 ? 2 : (c >> 3) == 30 ? 3 : 9;
@@ -53,12 +52,12 @@ static inline bool is_ascii_character(uint32_t c) {
   return c > 0 && c < 0x80;
 }
 
-/* Next code point, as above; 0 at the end.  Names are ASCII most of the time, and property lists
- * are made of names. */
+/* Next code point, or UINT32_MAX; 0 at the end.  Names are ASCII most of the time, and property
+ * lists are made of names. */
 static inline uint32_t next_code_point(const char **text) {
   uint32_t c = (uint8_t) * *text;
   if (c >= 0x80)
-    return next_wide_code_point(text);
+    return object_text_take_wide(text);
   *text += c != 0;
   return c;
 }
@@ -118,7 +117,7 @@ uint32_t object_name_hash(const char *name) {
   return hash;
 }
 
-static size_t put_code_point(uint32_t c, char *out) {
+size_t object_text_put(uint32_t c, char *out) {
   if (c < 0x80) {
     out[0] = (char)c;
     return 1;
@@ -165,7 +164,7 @@ bool object_name_from_utf16le(const uint8_t *bytes, size_t size, char *out, size
     }
     if (used + 5 > room)
       break;
-    used += put_code_point(c, out + used);
+    used += object_text_put(c, out + used);
   }
   out[0] = '\0';
   return false;

@@ -21,6 +21,13 @@ const char *object_name_check(const char *name, size_t units);
 /* Of a text of any length. */
 bool object_text_is_utf8(const char *text);
 
+/* Steps over a character of several bytes, and returns it.  Where the bytes are no such character
+ * of UTF-8, it returns UINT32_MAX and stays. */
+uint32_t object_text_take_wide(const char **text);
+
+/* Writes a character as one to four bytes, and returns their number. */
+size_t object_text_put(uint32_t c, char *out);
+
 /* Whether what somebody typed is this name; false for what is no name at all. */
 bool object_name_is(const char *typed, const char *name);
 

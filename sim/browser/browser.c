@@ -3,8 +3,8 @@
 #include "sim/labs/lab_menus.h"
 #include "sim/requests/growing_limits.h"
 #include "sim/scenario/language/saved_lines.h"
+#include "sim/text/file_text.h"
 #include "sim/text/json_writer.h"
-#include "sim/text/utf16_file.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -25,15 +25,16 @@ static const char *give_file(void *context, const char *path, const struct text 
   if (!browser->sliced) /* the page got it when the line was typed */
     return NULL;
   const char *slash = strrchr(path, '/');
-  size_t length = 0;
-  char *text = content->failed ? NULL : utf16_file_text(content->bytes, content->used, &length);
-  if (text == NULL)
+  struct file_text text = {0};
+  if (!content->failed)
+    (void)file_text_decode(content->bytes, content->used, &text);
+  if (text.bytes == NULL)
     return "out of memory";
   json_begin_object(&browser->files, NULL);
   json_put_string(&browser->files, "name", slash != NULL ? slash + 1 : path);
-  json_put_string(&browser->files, "text", text);
+  json_put_string(&browser->files, "text", text.bytes);
   json_end_object(&browser->files);
-  free(text);
+  free(text.bytes);
   return NULL;
 }
 

@@ -4,6 +4,7 @@
 #include "sim/console/console.h"
 #include "sim/console/console_completion.h"
 #include "sim/labs/submission.h"
+#include "sim/text/characters.h"
 #include "sim/text/json_writer.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,9 +30,7 @@ static size_t byte_at(const char *source, size_t line, size_t column) {
   const char *at = source;
   for (; line > 1 && strchr(at, '\n') != NULL; line--)
     at = strchr(at, '\n') + 1;
-  while (column > 1 && *at != '\0')
-    column -= ((unsigned char)*++at & 0xC0) != 0x80;
-  return (size_t)(at - source) + 1;
+  return (size_t)(utf8_skip(at, column > 1 ? column - 1 : 0) - source) + 1;
 }
 
 static void report(void *context, const struct console_error *error) {

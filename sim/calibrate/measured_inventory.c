@@ -2,9 +2,9 @@
 #include "sim/calibrate/measured_file.h"
 #include "sim/calibrate/migration_events.h"
 #include "sim/scenario/language/name_index.h"
-#include "sim/tables/file_text.h"
 #include "sim/tables/inventory_file.h"
 #include "sim/tables/sheet_value.h"
+#include "sim/text/file_text.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -101,7 +101,7 @@ bool measured_inventory_read(const char *path, struct measurements *measurements
                              size_t room) {
   struct text message = {0};
   size_t size = 0;
-  char *text = file_text_read(path, &size, error, room);
+  char *text = file_text_read(path, FILE_TEXT_BYTES_MAX, &size, error, room);
   if (text == NULL)
     return false;
   struct inventory *inventory = inventory_parse(path, text, size, &message);

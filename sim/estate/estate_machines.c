@@ -3,6 +3,7 @@
 #include "sim/estate/estate_rows.h"
 #include "sim/estate/machine_rows.h"
 #include "sim/scenario/language/meant_to_run.h"
+#include "sim/text/characters.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -106,9 +107,7 @@ static void give_name(const struct estate *estate, const char *name, char out[NA
   enum { TRIES = 20, KEPT = GROUP_NAME_UNITS_MAX - 12 };
   size_t length = strlen(name);
   memcpy(out, name, length + 1);
-  length = length < KEPT ? length : KEPT;
-  while ((name[length] & 0xC0) == 0x80) /* inside a character */
-    length--;
+  length = utf8_character_start(name, length < KEPT ? length : KEPT);
   for (size_t number = 2; is_taken(estate, out);
        number += number == TRIES ? estate->machine_names.count : 1) /* skips the taken numbers */
     (void)snprintf(out + length, NAME_BYTES_MAX - length, " (%zu)", number);

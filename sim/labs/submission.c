@@ -2,8 +2,8 @@
 #include "sim/labs/lab_rules.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/program_version.h"
+#include "sim/text/file_text.h"
 #include "sim/text/growing_array.h"
-#include "sim/text/utf16_file.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -131,32 +131,6 @@ bool submission_write(struct lab_attempt *attempt, const char *trainee,
 
 /* --- decoding --- */
 
-static void add_latin1(struct text *text, const char *bytes, size_t size) {
-  for (size_t i = 0; i < size; i++) {
-    unsigned char byte = (unsigned char)bytes[i];
-    const char pair[] = {(char)(0xC0 | byte >> 6), (char)(0x80 | (byte & 0x3F))};
-    text_add_n(text, byte < 0x80 ? &bytes[i] : pair, byte < 0x80 ? 1 : 2);
-  }
-}
-
-/* A file that is neither UTF-8 nor UTF-16 was most likely saved as "ANSI" in Notepad. */
-static void to_utf8(const char *bytes, size_t size, struct text *text) {
-  if (utf16_file_is(bytes, size)) {
-    char *converted = utf16_file_text(bytes, size, &size);
-    if (converted != NULL)
-      text_add_n(text, converted, size);
-    text->failed = text->failed || converted == NULL;
-    free(converted);
-    return;
-  }
-  size_t mark = size >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0;
-  text_add_n(text, bytes + mark, size - mark);
-  if (!object_text_is_utf8(text_get(text))) {
-    text_clear(text);
-    add_latin1(text, bytes + mark, size - mark);
-  }
-}
-
 /* Mail programs keep a run of blanks by writing no-break spaces. Those at the start of a line and
  * after its time become blanks again; those in a command may belong to a name. */
 static void restore_blanks(struct text *text) {
@@ -177,9 +151,12 @@ static void restore_blanks(struct text *text) {
   text->used = kept;
 }
 
-void submission_decode(const char *bytes, size_t size, struct text *text) {
-  to_utf8(bytes, size, text);
+const char *submission_decode(const char *bytes, size_t size, struct text *text) {
+  struct file_text decoded;
+  const char *problem = file_text_decode(bytes, size, &decoded);
+  *text = (struct text){decoded.bytes, decoded.size, decoded.size + 1, decoded.bytes == NULL};
   restore_blanks(text);
+  return problem;
 }
 
 /* No field has a line break, so the first lines with these keys are the fields. */
@@ -384,11 +361,13 @@ bool submission_parse_part(const char *bytes, size_t size, size_t lines_before,
   *submission = (struct submission){.count = 0};
   if (size > SUBMISSION_FILE_MAX)
     return fail(error, "the file is larger than %d MiB", SUBMISSION_FILE_MAX >> 20);
-  submission_decode(bytes, size, &text);
+  const char *problem = submission_decode(bytes, size, &text);
   submission->bytes = text.bytes;
-  if (text.failed || text.used == 0)
-    return fail(error, text.failed ? "out of memory" : "the file is empty");
-  /* A NUL byte ends the text, which is then reported as cut off. */
+  /* Damage after the beginning ends the text, which is then reported as cut off. */
+  if (problem != NULL && !begins_like_submission(text_get(&text)))
+    return fail(error, "not a submission: %s", problem);
+  if (text.used == 0)
+    return fail(error, "the file is empty");
   struct parser parser = {
       .rest = text.bytes, .line = lines_before, .submission = submission, .error = error};
   return read_version(&parser) && read_text(&parser, "trainee", "a name", submission->trainee) &&

@@ -1,5 +1,6 @@
 #include "sim/planner/report_chart.h"
 #include "sim/planner/report_html.h"
+#include "sim/text/characters.h"
 #include "sim/text/quoted.h"
 #include "sim/whatif/chart.h"
 #include <math.h>
@@ -30,22 +31,9 @@ struct drawing {
   double left, top, scale, row_height;
 };
 
-/* The number of bytes of the first `most` characters; sets `count` to how many these are. */
-static size_t take_characters(const char *text, size_t most, size_t *count) {
-  size_t bytes = 0;
-  for (*count = 0; text[bytes] != '\0'; bytes++) {
-    bool begins = ((unsigned char)text[bytes] & 0xC0) != 0x80;
-    if (begins && *count == most)
-      break;
-    *count += begins;
-  }
-  return bytes;
-}
-
 static double width_of(const char *text) {
-  size_t count = 0;
-  (void)take_characters(text, NAME_CHARACTERS_MAX, &count);
-  return (double)(count * CHARACTER + GAP);
+  size_t count = utf8_length(text);
+  return (double)((count < NAME_CHARACTERS_MAX ? count : NAME_CHARACTERS_MAX) * CHARACTER + GAP);
 }
 
 static size_t find_row(const struct drawing *drawing, const char *name) {
@@ -107,11 +95,10 @@ static double y_of(const struct drawing *drawing, size_t row) {
 /* `y` is the middle of the line.  A long text is shortened. */
 static void draw_text(struct text *svg, double x, double y, const char *anchor, const char *text) {
   struct text shown = {0};
-  size_t count = 0;
-  if (text[take_characters(text, NAME_CHARACTERS_MAX, &count)] == '\0') {
+  if (utf8_length(text) <= NAME_CHARACTERS_MAX) {
     text_add(&shown, text);
   } else {
-    text_add_n(&shown, text, take_characters(text, NAME_CHARACTERS_MAX - 1, &count));
+    text_add_n(&shown, text, (size_t)(utf8_skip(text, NAME_CHARACTERS_MAX - 1) - text));
     text_add(&shown, "\xE2\x80\xA6");
   }
   text_format(svg, "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">", x, y + 4, anchor);

@@ -4,6 +4,7 @@
 #include "sim/scenario/cmdlets/parameter_lookup.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/scenario.h"
+#include "sim/text/characters.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/text.h"
 #include <stdio.h>
@@ -19,12 +20,9 @@ struct typed {
   bool quoted;        /* it began with a quote, which `last` is without */
 };
 
-/* Case of the letters A to Z does not matter: people type names in lower case. */
+/* Case does not matter: people type names in lower case. */
 static bool begins(const char *text, const char *prefix) {
-  for (; *prefix != '\0'; text++, prefix++)
-    if (text_lower(*text) != text_lower(*prefix))
-      return false;
-  return true;
+  return utf8_after_prefix(text, prefix, false) != NULL;
 }
 
 static void take(char out[64], const char *from, size_t length) {
@@ -73,8 +71,7 @@ static void add_text(struct completion *completion, const char *text) {
     size_t k = 0;
     while (k < completion->common && text[k] == completion->candidates[0][k])
       k++;
-    while (k > 0 && ((unsigned char)completion->candidates[0][k] & 0xC0) == 0x80)
-      k--; /* not in the middle of a character */
+    k = utf8_character_start(completion->candidates[0], k);
     completion->common = k < completion->common ? k : completion->common;
   }
   if (completion->count < COMPLETIONS_MAX)

@@ -1,6 +1,7 @@
 #include "sim/scenario/swallowed_commands.h"
 #include "sim/scenario/commands/command_table.h"
 #include "sim/scenario/language/words.h"
+#include "sim/text/characters.h"
 #include "sim/text/suggestion.h"
 #include <stdio.h>
 #include <string.h>
@@ -23,7 +24,7 @@ static bool prints_first_word(const char *output, const char *line) {
 }
 
 static bool begins_with(const char *text, const char *start) {
-  return strncmp(text, start, strlen(start)) == 0;
+  return utf8_after_prefix(text, start, true) != NULL;
 }
 
 /* A misspelt cmdlet, or one that scenarios lack but whose verb they have. */

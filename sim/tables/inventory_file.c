@@ -1,7 +1,7 @@
 #include "sim/tables/inventory_file.h"
 #include "model/state/object_name.h"
-#include "sim/tables/file_text.h"
 #include "sim/text/file_identity.h"
+#include "sim/text/file_text.h"
 #include "sim/text/input_file.h"
 #include "sim/text/json_error.h"
 #include "sim/text/json_limits.h"
@@ -12,14 +12,14 @@
 
 enum { PROBLEM_ROOM = 600, START_ROOM = 512 };
 
-/* Reads the first bytes of a file, without the zeros of UTF-16. */
+/* Reads the ASCII characters among a file's first bytes, which are the same in every encoding. */
 static void read_start(const char *path, char start[START_ROOM]) {
   FILE *stream = input_file_open(path);
   size_t size = stream == NULL ? 0 : fread(start, 1, START_ROOM - 1, stream), kept = 0;
   if (stream != NULL)
     (void)fclose(stream);
   for (size_t i = 0; i < size; i++)
-    if (start[i] != '\0')
+    if (start[i] != '\0' && (unsigned char)start[i] < 0x80)
       start[kept++] = start[i];
   start[kept] = '\0';
 }
@@ -30,12 +30,12 @@ bool inventory_is(const char *path) {
   if (file_identify(path).type != FILE_IS_REGULAR) /* a pipe can be read only once */
     return false;
   read_start(path, start); /* it usually decides, and a large file is then read only once */
-  char first = start[strspn(start, "\xEF\xBB\xBF\xFE\xFF \t\r\n")];
+  char first = start[strspn(start, " \t\r\n")];
   if (first != '{' && first != '\0')
     return false;
   if (first == '{' && strstr(start, "\"" FORMAT "\"") != NULL)
     return true;
-  char *text = file_text_read(path, &size, problem, sizeof problem);
+  char *text = file_text_read(path, FILE_TEXT_BYTES_MAX, &size, problem, sizeof problem);
   bool is = text != NULL && text[strspn(text, " \t\r\n")] == '{' &&
             strstr(text, "\"" FORMAT "\"") != NULL;
   free(text);
@@ -45,7 +45,7 @@ bool inventory_is(const char *path) {
 struct inventory *inventory_open(const char *path, struct text *error) {
   char problem[PROBLEM_ROOM];
   size_t size = 0;
-  char *text = file_text_read(path, &size, problem, sizeof problem);
+  char *text = file_text_read(path, FILE_TEXT_BYTES_MAX, &size, problem, sizeof problem);
   struct inventory *file = text == NULL ? NULL : inventory_parse(path, text, size, error);
   if (text == NULL)
     text_add(error, problem);

@@ -1,7 +1,7 @@
 #include "sim/tables/table_file.h"
-#include "sim/tables/file_text.h"
 #include "sim/tables/sheet.h"
 #include "sim/tables/workbook.h"
+#include "sim/text/file_text.h"
 #include "sim/text/whole_file.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -57,11 +57,12 @@ bool table_file_read(const char *path, struct table_file *file, char *error, siz
   const char *advice = file->bytes == NULL ? problem : advice_on_bytes(path, file);
   file->is_workbook = advice == NULL && (begins(file, "PK\x03\x04") || begins(file, "PK\x05\x06"));
   if (advice == NULL && !file->is_workbook) {
-    file->bytes =
-        file_text_decode(path, file->bytes, &file->size, &file->windows_1252, error, room);
-    if (file->bytes == NULL)
-      return false;
-    advice = advice_on_text(file);
+    struct file_text text;
+    advice = file_text_decode(file->bytes, file->size, &text);
+    free(file->bytes);
+    *file = (struct table_file){
+        .bytes = text.bytes, .size = text.size, .windows_1252 = text.is_windows_1252};
+    advice = advice != NULL ? advice : advice_on_text(file);
   }
   if (advice == NULL)
     return true;

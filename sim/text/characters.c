@@ -1,25 +1,19 @@
 #include "sim/text/characters.h"
-#include "sim/text/utf16_file.h"
+#include "model/state/object_name.h"
 #include <string.h>
 
 uint32_t utf8_take(const char **text) {
-  const unsigned char *p = (const unsigned char *)*text;
-  size_t size = p[0] < 0xC2 || p[0] > 0xF4 ? 1 : p[0] < 0xE0 ? 2 : p[0] < 0xF0 ? 3 : 4;
-  uint32_t c = size == 1 ? p[0] : p[0] & (0xFFU >> (size + 1));
-  for (size_t i = 1; i < size; i++) {
-    if ((p[i] & 0xC0) != 0x80) {
-      ++*text;
-      return p[0];
-    }
-    c = c << 6 | (p[i] & 0x3FU);
-  }
-  *text += p[0] == 0 ? 0 : size;
-  return c == 0 && p[0] != 0 ? 0xFFFD : c;
+  uint32_t byte = (unsigned char)**text;
+  uint32_t c = byte < 0x80 ? UINT32_MAX : object_text_take_wide(text);
+  if (c != UINT32_MAX)
+    return c;
+  *text += byte != 0;
+  return byte;
 }
 
 void utf8_add(struct text *out, uint32_t c) {
   char bytes[4];
-  text_add_n(out, bytes, utf8_put(bytes, c));
+  text_add_n(out, bytes, object_text_put(c, bytes));
 }
 
 /* Small letters, and the distance to their capitals. */

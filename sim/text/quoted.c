@@ -1,36 +1,23 @@
 #include "sim/text/quoted.h"
+#include "model/state/object_name.h"
 #include <string.h>
 
 #define REPLACEMENT "\xEF\xBF\xBD"
 
-/* Bytes of the UTF-8 character at `s`; 0 where it is none. */
-static size_t character(const unsigned char *s) {
-  size_t length = s[0] < 0x80 ? 1 : s[0] < 0xC2 ? 0 : s[0] < 0xE0 ? 2 : s[0] < 0xF0 ? 3 : 4;
-  if (length == 0 || s[0] > 0xF4)
-    return 0;
-  for (size_t i = 1; i < length; i++)
-    if ((s[i] & 0xC0) != 0x80)
-      return 0;
-  bool too_long = (s[0] == 0xE0 && s[1] < 0xA0) || (s[0] == 0xF0 && s[1] < 0x90);
-  bool outside = (s[0] == 0xED && s[1] > 0x9F) || (s[0] == 0xF4 && s[1] > 0x8F);
-  return too_long || outside ? 0 : length;
-}
-
 /* Copies characters, with what `escape` says for some of the ones below 128. */
 static void quote(struct text *out, const char *string,
                   void (*escape)(struct text *out, const char *c)) {
-  const unsigned char *s = (const unsigned char *)string;
-  while (*s != '\0') {
-    size_t length = character(s);
-    if (length == 1)
-      escape(out, (const char *)s);
-    else if (length == 3 && s[0] == 0xEF && s[1] == 0xBF && s[2] >= 0xBE)
-      text_add(out, REPLACEMENT); /* U+FFFE and U+FFFF are no characters, and XML refuses them */
-    else if (length > 1)
-      text_add_n(out, (const char *)s, length);
-    else
+  while (*string != '\0') {
+    const char *start = string;
+    uint32_t c =
+        (unsigned char)*start < 0x80 ? (uint32_t)*string++ : object_text_take_wide(&string);
+    if (c < 0x80)
+      escape(out, start);
+    else if (c == UINT32_MAX || c == 0xFFFE || c == 0xFFFF) /* XML refuses the last two as well */
       text_add(out, REPLACEMENT);
-    s += length > 0 ? length : 1;
+    else
+      text_add_n(out, start, (size_t)(string - start));
+    string += c == UINT32_MAX;
   }
 }
 

@@ -25,7 +25,6 @@ static bool names_writer(const char *line) {
 void study_title_of_comment(const struct study *study, struct text *title) {
   struct text paragraph = {0};
   const char *line = study->file.bytes;
-  line += strncmp(line, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0;
   for (line += strspn(line, " \t\r"); *line == '#' || *line == '\n';
        line += strspn(line, " \t\r")) {
     const char *end = line + strcspn(line, "\n");

@@ -1,4 +1,5 @@
 #include "sim/whatif/verdict.h"
+#include "sim/text/characters.h"
 #include "sim/text/json_writer.h"
 #include "sim/whatif/wording.h"
 #include <stdarg.h>
@@ -121,13 +122,6 @@ void verdict_first_line(const struct verdict *verdict, struct text *text) {
 
 /* --- as text --- */
 
-static size_t count_characters(const char *text) {
-  size_t count = 0;
-  for (; *text != '\0'; text++)
-    count += ((unsigned char)*text & 0xC0) != 0x80;
-  return count;
-}
-
 void verdict_print_table(const struct verdict *verdict, struct text *text) {
   size_t widths[COLUMNS_MAX] = {0}, columns = verdict->columns;
   size_t rows = columns == 0 ? 0 : wording_list_length(&verdict->cells) / columns;
@@ -137,8 +131,8 @@ void verdict_print_table(const struct verdict *verdict, struct text *text) {
     return;
   for (size_t i = 0; i < shown * columns; i++) {
     cell = string_list_next(&verdict->cells, cell);
-    if (count_characters(cell) > widths[i % columns])
-      widths[i % columns] = count_characters(cell);
+    if (utf8_length(cell) > widths[i % columns])
+      widths[i % columns] = utf8_length(cell);
   }
   text_add(text, text->used > 0 ? "\n" : "");
   cell = NULL;
@@ -148,7 +142,7 @@ void verdict_print_table(const struct verdict *verdict, struct text *text) {
     if ((i + 1) % columns == 0)
       text_add(text, "\n");
     else
-      text_pad(text, ' ', widths[i % columns] - count_characters(cell) + 2);
+      text_pad(text, ' ', widths[i % columns] - utf8_length(cell) + 2);
   }
   if (shown < rows)
     text_format(text, "(%s; summary.json of --out has all of them)\n",

@@ -44,7 +44,7 @@ expect 2 "did you mean '--object'" "$wsfcsim" codes --objekt NODE
 
 # --- the command itself ---
 expect 0 '^wsfcsim [0-9]+\.[0-9]+' "$wsfcsim" --version
-expect 0 'wsfcsim run' "$wsfcsim" help
+expect 0 '^Testing +run ' "$wsfcsim" help
 expect 0 'Move-ClusterVirtualMachineRole' "$wsfcsim" help run
 expect 2 "unknown command 'runn'" "$wsfcsim" runn
 expect 2 'expected a scenario' "$wsfcsim" run
@@ -83,9 +83,19 @@ scenario 'hots A memory=8GiB'
 expect 2 "t.scn:1:1: unknown command 'hots'" "$wsfcsim" run t.scn
 scenario "$world" 'vm X on C memory=1GiB'
 expect 2 "t.scn:5:9: there is no host 'C'" "$wsfcsim" run t.scn
-# What is no UTF-8 is refused, wherever a cmdlet has it.
-printf 'host A memory=8GiB\nnetwork N bandwidth=1Gbit\nNew-Cluster -Name L -Node A\n----\nName\n----\nL\n\nGet-ClusterNetworkInterface -Node \377\376\n' >t.scn
-expect 2 't.scn:9:35: expected well-formed UTF-8' "$wsfcsim" run t.scn
+# However a scenario is saved, it means the same.
+printf '%s\n' 'host A memory=8GiB' 'vm "Büro – €" on A memory=1GiB' 'New-Cluster L -Node A | Out-Null' \
+  'Add-ClusterVirtualMachineRole -VMName "büro – €" | Out-Null' 'check role "Büro – €" State Online' >clean.scn
+expect 0 ' 0 differences' "$wsfcsim" run clean.scn
+digest=$(sed 's/.* digest //' out)
+for encoding in UTF-16 WINDOWS-1252; do
+  iconv -f UTF-8 -t $encoding clean.scn >t.scn
+  expect 0 "digest $digest" "$wsfcsim" run t.scn
+done
+expect 0 't.scn: not UTF-8, so it is read as Windows-1252' "$wsfcsim" run t.scn
+expect 0 '^Büro – € ' sh -c '{ cat t.scn && echo Get-VM; } | "$0" shell' "$wsfcsim"
+iconv -f UTF-8 -t UTF-16LE clean.scn >t.scn
+expect 2 't.scn: .*UTF-16 without a byte order mark' "$wsfcsim" run t.scn
 while IFS='|' read -r line what; do
   scenario 'host A memory=8GiB' 'host B memory=8GiB' 'network N bandwidth=1Gbit address=10.1.0.0/30' "$line"
   expect 2 "t.scn:4:[0-9]*: .*$what" "$wsfcsim" run t.scn
@@ -188,7 +198,7 @@ expect 2 'expected TurnOff, Quick, Shutdown, ShutdownForce or Live' "$wsfcsim" r
 scenario "$world" 'New-Cluster L -Node A' 'Get-ClusterParameter -Name X'
 expect 2 'expected objects from a pipeline' "$wsfcsim" run t.scn
 printf 'host A memory=8GiB\000\n' >t.scn
-expect 2 't.scn:1: the file contains a NUL byte' "$wsfcsim" run t.scn
+expect 2 't.scn: expected text, but found a NUL byte' "$wsfcsim" run t.scn
 head -c 5000 /dev/zero | tr '\0' 'x' >t.scn
 expect 2 'at most 2048 characters' "$wsfcsim" run t.scn
 : >t.scn
@@ -217,8 +227,8 @@ scenario "$world" 'Get-ClusterGroup `'
 expect 2 'expected the whole command on one line' "$wsfcsim" run t.scn
 scenario "$world" 'Get-ClusterNode @("A", "B"'
 expect 2 'is not closed' "$wsfcsim" run t.scn
-scenario "$world" "$(printf '(Get-Cluster).Description = "M\374nchen"')"
-expect 2 'save the file as UTF-8' "$wsfcsim" run t.scn
+scenario "$world" 'New-Cluster L -Node A' "$(printf '(Get-Cluster).Description = "M\374nchen"')" '(Get-Cluster).Description'
+expect 1 '^  [+] München$' "$wsfcsim" run t.scn
 long=$(printf '%0150d' 7)
 scenario "$world" 'New-Cluster L -Node A,B' "Add-ClusterGenericScriptRole -ScriptFilePath C:\\$long\\watch.vbs -Name Watch"
 expect 1 'Watch .* Online' "$wsfcsim" run t.scn

@@ -63,9 +63,11 @@ expect 0 ' labs and 7 sandboxes' page class/move.scn "$root/scenarios/labs" --ou
 # A trainer's folder, with files from Windows.
 printf 'zz-first\r\nmove\r\n' >class/course.txt
 sed '1d; s/$/\r/' class/move.scn | iconv -f UTF-8 -t UTF-16 >class/zz-first.scn
+printf 'title "Gr\374\337e"\r\n' >>class/course.txt
 printf 'include cluster.scn\nGet-ClusterLog -Destination .\n' >'class/with a log.scn'
 expect 0 '2 labs and 2 sandboxes' page class --out class.html
 expect 0 '^zz-first move sandbox with a log$' sources class.html name
+expect 0 '"title": ?"Grüße"' cat contents.json
 expect 0 ' </script><!-- <script> & Grüße ' sources class.html title
 expect 0 '^Move-ClusterVirtualMachineRole APP' sources class.html text
 cp out texts

@@ -74,6 +74,8 @@ END
 echo 'wrong.scn | win32 | for the test | none | 2026-11-27' >known.txt
 expect 1 '^  - 2001$' run wrong.scn
 expect 0 '^wrong.scn: known to differ: for the test [(]known.txt:1[)]$' run --known-differences known.txt wrong.scn
+sed 's/$/\r/' known.txt | iconv -f UTF-8 -t UTF-16 >redirected.txt
+expect 0 '^wrong.scn: known to differ: for the test' run --known-differences redirected.txt wrong.scn
 sed 's/2001/2000/' wrong.scn >right.scn
 sed 's/^wrong/right/' known.txt >known-right.txt
 expect 0 ': 1 passed, 0 differ, 0 not run; 2 commands compared' run right.scn

@@ -146,10 +146,10 @@ Test(language, rewriting_is_faithful) {
   }
 }
 
-/* Both byte orders; characters of one, two, three and four bytes, and half a character. */
+/* Both byte orders; characters of one, two, three and four bytes. */
 Test(language, files_in_utf16) {
-  static const uint8_t little[] = {0xFF, 0xFE, 'a',  0, ' ',  0,    0xF6, 0,    0xAC,
-                                   0x20, 0x3D, 0xD8, 0, 0xDE, 0x3D, 0xD8, '\n', 0};
+  static const uint8_t little[] = {0xFF, 0xFE, 'a',  0,    ' ', 0,    0xF6, 0,
+                                   0xAC, 0x20, 0x3D, 0xD8, 0,   0xDE, '\n', 0};
   uint8_t big[sizeof little];
   struct scenario_file file;
   char error[256];
@@ -159,7 +159,7 @@ Test(language, files_in_utf16) {
   for (size_t i = 0; i < 2; i++) {
     check_row(i, scenario_file_parse("f", (const char *)files[i], sizeof little, &file, error,
                                      sizeof error));
-    check_row(i, strcmp(file.commands[0].text, "a \u00f6\u20ac\U0001F600\uFFFD") == 0);
+    check_row(i, strcmp(file.commands[0].text, "a \u00f6\u20ac\U0001F600") == 0);
     scenario_file_free(&file);
   }
 }

@@ -382,3 +382,10 @@ Test(completion, what_may_stand_at_the_end) {
   cr_assert_eq(found.common, strlen("\"Virtual Machine "));
   session_close(session);
 }
+
+Test(session, a_line_that_is_no_utf8_is_refused) {
+  struct session *session = open_session(NULL, false);
+  lay_out(session);
+  bad(session, "Get-ClusterNetworkInterface -Node \377\376", "expected well-formed UTF-8");
+  session_close(session);
+}

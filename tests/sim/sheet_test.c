@@ -60,7 +60,6 @@ Test(sheet, what_is_read) {
       {BYTES("\xFE\xFF"
              "\0a\0,\0b"),
        "1[a][b]"},
-      {BYTES("a\0,\0b\0\n\0"), "1[a][b]"},
       {BYTES("M\xFCnchen,\x80 \x96 \xFF"), "1[M\u00FCnchen][\u20AC \u2013 \u00FF]"},
   };
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
@@ -85,10 +84,9 @@ Test(sheet, what_is_refused) {
       {BYTES("a,b\n1,\"2\n3\n"), REFUSED_FILE ":2: a quotation mark that is never closed"},
       {BYTES("a\n1,\"2\"3\n"), REFUSED_FILE ":2: expected a separator at character 6; "},
       {BYTES("a\n1,2\"3\n"), REFUSED_FILE ":2: expected a separator at character 4; "},
-      {BYTES("\xEF\xBB\xBF\nM\xFCnchen\n"), REFUSED_FILE ":2: a character that is not UTF-8; "},
-      {BYTES("\u00E4\u00F6\nM\xFCnchen\n"), REFUSED_FILE ":2: a character that is not UTF-8; "},
-      {BYTES("a\nM\x81nchen\n"), REFUSED_FILE ":2: a character that is not UTF-8; save the file "},
-      {BYTES("a\nb\0c\n"), REFUSED_FILE ":2: a character that is not UTF-8; save the file "},
+      {BYTES("a\nM\x81nchen\n"), REFUSED_FILE ": expected text in UTF-8, UTF-16 or Windows-1252"},
+      {BYTES("a\nb\0c\n"), REFUSED_FILE ": expected text, but found a NUL byte"},
+      {BYTES("a\0,\0b\0\n\0"), REFUSED_FILE ": expected text, but found a NUL byte, as in UTF-16 "},
   };
   struct sheet sheet;
   char error[256];

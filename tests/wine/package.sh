@@ -35,6 +35,16 @@ expect 0 ' 0 dead' sh "$root/tests/package/installed_links.sh" .
 expect 0 'migrated in 12.288176 s' wsfcsim run scenarios/start-here/live-migration.scn --show --db lab.db
 expect 0 '^SQL01[|]NODE2[|]Enabled$' sqlite3 lab.db 'select name, owner, VmStateName from v_vm'
 
+# Windows converts text with its own functions.
+printf '%s\n' 'host A memory=8GiB' 'vm "Büro – €" on A memory=1GiB' >clean.scn
+iconv -f UTF-8 -t WINDOWS-1252 clean.scn >ansi.scn
+{ printf '\377\376' && iconv -f UTF-8 -t UTF-16LE clean.scn; } >little.scn
+{ printf '\376\377' && iconv -f UTF-8 -t UTF-16BE clean.scn; } >big.scn
+for name in ansi little big; do
+  as_on_linux run $name.scn
+  expect 0 '' grep -q ' digest ' windows
+done
+
 # What a planner does.
 cp "$root/tests/vectors/estate/vms.csv" "$root/tests/vectors/estate/hosts.csv" \
   "$root/tests/vectors/measured/counters.csv" "$root/tests/vectors/planning/rvtools.xlsx" .

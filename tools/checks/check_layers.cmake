@@ -47,7 +47,7 @@ set(rows
   "model/control@${control}@${freestanding}"
   "model/reports@${reports}@${freestanding}"
   "model@${model}@${freestanding}"
-  "sim/text@${state},sim/text@${libc}@uv\\.h"
+  "sim/text@${state},sim/text@${libc}@(uv|iconv)\\.h"
   "sim/engine@${model},sim/engine@${freestanding}@(stdatomic|stdlib)\\.h|sys/mman\\.h"
   "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|fcntl|pthread|sys/stat|unistd)\\.h"
   "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"
@@ -70,7 +70,7 @@ set(rows
   "sim/console/language@${state},${language},sim/console/language@${libc}@math\\.h"
   "sim/console@${below_scenario},${scenario},sim/labs,${console}@${libc}"
   "sim/tables@${state},${language},sim/tables@${libc}@(csv|jansson)\\.h"
-  "sim/tables/xlsx@sim/text,sim/tables,sim/tables/xlsx@${libc}@(zip|expat)\\.h"
+  "sim/tables/xlsx@${state},sim/text,sim/tables,sim/tables/xlsx@${libc}@(zip|expat)\\.h"
   "sim/calibrate@${model},sim/engine,sim/requests,${scenario},sim/tables,sim/calibrate@${libc}@(ctype|math)\\.h"
   "sim/estate@${below_scenario},${scenario},sim/tables,${estate}@${libc}@jansson\\.h"
   "sim/explore@${model},sim/engine,sim/requests,${scenario},sim/explore@${libc}@setjmp\\.h"
@@ -79,7 +79,7 @@ set(rows
   "sim/planner@${below_scenario},${scenario},sim/tables,${estate},${whatif},sim/planner@${libc}@math\\.h"
   "sim/rehearsal@${below_scenario},${scenario},sim/whatif,sim/rehearsal@${libc}"
   "sim/browser@${below_scenario},${scenario},sim/dashboard,sim/labs,${console},sim/browser@${libc}"
-  "sim/browser/wasm@${below_scenario},sim/text,sim/store,sim/pace,sim/browser,sim/browser/wasm@${libc}"
+  "sim/browser/wasm@${below_scenario},sim/text,sim/store,sim/pace,sim/browser,sim/browser/wasm@${libc}@locale\\.h"
   "sim/browser/planner@${below_scenario},${scenario},sim/store,sim/planner,sim/browser,sim/browser/wasm,sim/browser/planner@${libc}"
   "sim/remote@${model},${clusapi},${scenario},sim/labs,sim/remote@${libc}@stdatomic\\.h@uv\\.h@(poll|pthread|unistd|sys/single_threaded|sys/un|valgrind/memcheck)\\.h"
   "sim/story@${model},sim/engine,sim/requests,${clusapi},${scenario},sim/dashboard,sim/remote,sim/story@${libc}"
@@ -104,6 +104,7 @@ set(door_windows.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winreg.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_histedit.h "tools/command/shell/line_editor\\.c")
+set(door_iconv.h "sim/text/code_page\\.c")
 set(door_jansson.h "sim/(estate/planner_json|http/http_request|server/journal_replay|tables/inventory_file)\\.c")
 set(door_poll.h "(sim/winrm/winrm_listener|tools/command/remote/(host_process|keeper)|tools/command/rehearse/rehearsed_process|tools/command/shell/line_editor|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
 set(door_unistd.h "(tools/command/((remote|sandbox)/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|rehearsal_jobs|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/store/store_hold|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")

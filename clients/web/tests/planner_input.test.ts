@@ -217,6 +217,19 @@ void test('a click on "Save the report" right after typing saves the new report'
     assert.doesNotMatch(saved, /has not been calculated/);
   }));
 
+void test('a scenario is read in Windows-1252 and in UTF-16', () =>
+  open(async (planner) => {
+    const text = [
+      'host H1 memory=64GiB\r\nhost H2 memory=16GiB\r\nnetwork LAN bandwidth=10Gbit',
+      'vm Büro on H1 memory=32GiB\r\nNew-Cluster L -Node H1,H2',
+      'Add-ClusterVirtualMachineRole -VMName Büro\r\n',
+    ].join('\r\n');
+    for (const bytes of [Buffer.from(text, 'latin1'), Buffer.from(`\uFEFF${text}`, 'utf16le')]) {
+      await planner.choose(writeInput(`saved-${bytes.length}.scn`, bytes));
+      assert.match(await planner.report(), /Not N\+1[^]*Büro/);
+    }
+  }));
+
 void test('values are accepted as people type them', () =>
   open(async (planner) => {
     await planner.drop(vms, hosts);

@@ -1,7 +1,6 @@
 #include "sim/console/language/ps_scanner.h"
 #include "model/state/object_name.h"
 #include "sim/text/characters.h"
-#include "sim/text/utf16_file.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -68,7 +67,7 @@ void scan_take(struct ps_scanner *s, struct text *out) {
 size_t scan_peek_word(const struct ps_scanner *s, size_t ahead, char word[SCAN_WORD_SIZE]) {
   size_t count = 0, size = 0;
   for (; character_is_word(scan_peek(s, ahead + count)) && size < SCAN_WORD_SIZE - 4; count++)
-    size += utf8_put(word + size, scan_peek(s, ahead + count));
+    size += object_text_put(scan_peek(s, ahead + count), word + size);
   word[size] = '\0';
   return count;
 }
@@ -162,7 +161,7 @@ struct ps_node *scan_expected(struct ps_scanner *s, const char *what) {
   if (scan_sees(s, "\n"))
     return scan_fail(s, s->at, "Expected %s, but the line ends.", what);
   if (scan_peek_word(s, 0, word) == 0)
-    word[utf8_put(word, scan_peek(s, 0))] = '\0';
+    word[object_text_put(scan_peek(s, 0), word)] = '\0';
   return scan_fail(s, s->at, "Expected %s, but found '%s'.", what, word);
 }
 

@@ -3,8 +3,8 @@
 #include "sim/scenario/cmdlets/hyperv/file_cmdlets.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/course.h"
+#include "sim/text/file_text.h"
 #include "sim/text/growing_array.h"
-#include "sim/text/utf16_file.h"
 #include <stdio.h>
 #include <string.h>
 
@@ -52,7 +52,7 @@ static void add_item(void *context, const char *path, uint32_t volume, uint32_t 
 static void add_log_at(struct host_files *files, uint32_t host, const char *path,
                        const struct written_log *log) {
   struct file_name name;
-  size_t length = 0;
+  struct file_text text = {0};
   if (!file_name_parse(files->cmdlet, host, WORKING_FOLDER, path, &name))
     return;
   struct host_file *added = add_with_parents(files, name.path, name.volume);
@@ -62,7 +62,8 @@ static void add_log_at(struct host_files *files, uint32_t host, const char *path
   added->length = log->content->used;
   added->written = log->at;
   if (!log->content->failed)
-    added->text = utf16_file_text(log->content->bytes, log->content->used, &length);
+    (void)file_text_decode(log->content->bytes, log->content->used, &text);
+  added->text = text.bytes;
   files->failed = files->failed || added->text == NULL;
 }
 

@@ -180,8 +180,7 @@ static bool are_values(struct scenario *scenario, const struct words *words) {
   for (size_t i = 0; i < words->count; i++) {
     const struct word *word = &words->word[i];
     if (!object_text_is_utf8(word->text))
-      return scenario_bad(scenario, word->column,
-                          "expected well-formed UTF-8; save the file as UTF-8 or UTF-16 (Unicode)");
+      return scenario_bad(scenario, word->column, "expected well-formed UTF-8");
     /* The documented way to eject a DVD. */
     bool ejects =
         i > 0 && object_name_is(word->text, "$null") && object_name_is(word[-1].text, "-Path");

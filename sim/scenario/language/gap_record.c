@@ -1,5 +1,6 @@
 #include "sim/scenario/language/gap_record.h"
 #include "model/state/object_name.h"
+#include "sim/text/characters.h"
 #include "sim/text/growing_array.h"
 #include <inttypes.h>
 #include <string.h>
@@ -10,16 +11,11 @@ static uint64_t sum(uint64_t a, uint64_t b) {
   return a > UINT64_MAX - b ? UINT64_MAX : a + b;
 }
 
-static bool continues_character(char byte) {
-  return ((unsigned char)byte & 0xC0) == 0x80;
-}
-
 /* The texts come from scripts and end up in lines, JSON and terminals. The copy is therefore
  * well-formed UTF-8 without control characters. */
 static void copy_text(char *to, size_t room, const char *from, size_t length) {
   if (length >= room)
-    for (length = room - 1; length > 0 && continues_character(from[length]);)
-      length--;
+    length = utf8_character_start(from, room - 1);
   memcpy(to, from, length);
   to[length] = '\0';
   bool is_utf8 = object_text_is_utf8(to);

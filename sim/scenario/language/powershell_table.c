@@ -1,4 +1,5 @@
 #include "sim/scenario/language/powershell_table.h"
+#include "sim/text/characters.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/text.h"
@@ -42,35 +43,19 @@ void table_add_members(struct table *table, const struct member *members) {
   text_free(&printed);
 }
 
-/* Characters, not bytes: continuation bytes of UTF-8 take no room. */
-static size_t width_of(const char *text) {
-  size_t width = 0;
-  for (; *text != '\0'; text++)
-    width += ((unsigned char)*text & 0xC0) != 0x80;
-  return width;
-}
-
-static size_t bytes_of(const char *text, size_t width) {
-  size_t at = 0;
-  for (; text[at] != '\0'; at++)
-    if (((unsigned char)text[at] & 0xC0) != 0x80 && width-- == 0)
-      break;
-  return at;
-}
-
 static void put_cell(struct text *text, const char *cell, size_t width, bool right) {
-  size_t own = width_of(cell);
+  size_t own = utf8_length(cell);
   if (own <= width) {
     text_pad(text, ' ', right ? width - own : 0);
     text_add(text, cell);
     text_pad(text, ' ', right ? 0 : width - own);
   } else if (width <= 3) {
-    text_add_n(text, cell, bytes_of(cell, width));
+    text_add_n(text, cell, (size_t)(utf8_skip(cell, width) - cell));
   } else if (right) {
     text_add(text, "...");
-    text_add(text, cell + bytes_of(cell, own - (width - 3)));
+    text_add(text, utf8_skip(cell, own - (width - 3)));
   } else {
-    text_add_n(text, cell, bytes_of(cell, width - 3));
+    text_add_n(text, cell, (size_t)(utf8_skip(cell, width - 3) - cell));
     text_add(text, "...");
   }
 }
@@ -84,10 +69,10 @@ static void strip(struct text *text) {
 static size_t fit(const struct table *table, size_t widths[TABLE_COLUMNS_MAX]) {
   size_t visible = table->column_count - table->unprinted;
   for (size_t i = 0; i < visible; i++) {
-    widths[i] = width_of(table->columns[i].label);
+    widths[i] = utf8_length(table->columns[i].label);
     for (size_t row = 0; row < table->row_count; row++)
-      if (width_of(table->rows[row][i]) > widths[i])
-        widths[i] = width_of(table->rows[row][i]);
+      if (utf8_length(table->rows[row][i]) > widths[i])
+        widths[i] = utf8_length(table->rows[row][i]);
   }
   for (; visible > 0 && !table->uncut; visible--) {
     size_t total = visible - 1;
@@ -115,7 +100,7 @@ static void print_rows(const struct table *table, struct text *text) {
   text_add(text, "\n");
   for (size_t i = 0; i < visible; i++) {
     char dashes[64] = {0};
-    size_t length = width_of(table->columns[i].label);
+    size_t length = utf8_length(table->columns[i].label);
     length = length < sizeof dashes ? length : sizeof dashes - 1;
     memset(dashes, '-', length < widths[i] ? length : widths[i]);
     put_cell(text, dashes, widths[i], table->columns[i].right);

@@ -2,8 +2,8 @@
 #include "model/state/digest.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/words.h"
+#include "sim/text/file_text.h"
 #include "sim/text/growing_array.h"
-#include "sim/text/utf16_file.h"
 #include "sim/text/whole_file.h"
 #include <assert.h>
 #include <stdio.h>
@@ -92,33 +92,24 @@ static bool parse_commands(const char *path, const char *bytes, size_t size, siz
   size_t at = 0, line_number = 0, commands = 0;
   struct line line;
   struct words words;
-  *file = (struct scenario_file){0};
-  if (utf16_file_is(bytes, size)) {
-    char *text = utf16_file_text(bytes, size, &size);
-    bool ok = text != NULL && parse_commands(path, text, size, lines, file, error, room);
-    free(text);
-    return ok || (text == NULL && wrong(error, room, path, 0, "out of memory"));
-  }
+  struct file_text text;
+  const char *problem = file_text_decode(bytes, size, &text);
+  *file = (struct scenario_file){
+      .bytes = text.bytes, .size = text.size, .is_windows_1252 = text.is_windows_1252};
+  if (problem != NULL)
+    return wrong(error, room, path, 0, problem);
   size_t own_lines = 0;
-  for (line.end = 0; next_line(bytes, size, line.end, &line); own_lines++)
+  for (line.end = 0; next_line(file->bytes, file->size, line.end, &line); own_lines++)
     if (++*lines > SCENARIO_LINES_MAX)
       return wrong(error, room, path, own_lines + 1,
                    "expected at most 2,000,000 lines in a scenario and its included files");
-  *file = (struct scenario_file){.bytes = malloc(size + 1), .size = size};
   /* A command grows by one byte: two NULs take the place of its line end. */
-  file->pieces = malloc(size + own_lines + 16);
-  if (file->bytes == NULL || file->pieces == NULL)
+  file->pieces = malloc(file->size + own_lines + 16);
+  if (file->pieces == NULL)
     return wrong(error, room, path, 0, "out of memory");
-  memcpy(file->bytes, bytes, size);
-  file->bytes[size] = '\0';
   char *pieces = file->pieces;
-  if (size >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0) /* a byte order mark is no command */
-    at = 3;
   while (next_line(file->bytes, file->size, at, &line)) {
     line_number++;
-    if (memchr(line.text, '\0', line.length) != NULL)
-      return wrong(error, room, path, line_number,
-                   "the file contains a NUL byte; a scenario is a text file");
     at = line.end;
     if (is_comment(&line))
       continue;

@@ -32,7 +32,7 @@ struct scenario_command {
 };
 
 struct scenario_file {
-  char *bytes;  /* as read */
+  char *bytes;  /* in UTF-8 */
   char *pieces; /* the strings the commands point to */
   size_t size;
   struct scenario_command *commands;
@@ -42,6 +42,7 @@ struct scenario_file {
   char *path;      /* of a file that was included; else NULL */
   struct scenario_file *included;
   size_t included_count;
+  bool is_windows_1252; /* as it was read */
 };
 
 /* False with a sentence ("FILE:3: ...") when the file cannot be read or is no scenario. */

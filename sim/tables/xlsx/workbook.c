@@ -1,6 +1,6 @@
 /* Finds the parts of a workbook, and reads its shared strings. */
+#include "model/state/object_name.h"
 #include "sim/tables/xlsx/workbook_state.h"
-#include "sim/text/utf16_file.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -42,8 +42,8 @@ void cell_text_decode(struct text *text) {
       continue;
     }
     p += is_pair ? 2 * ESCAPE_LENGTH : ESCAPE_LENGTH;
-    used +=
-        utf8_put(text->bytes + used, is_pair ? 0x10000 + ((c - 0xD800) << 10) + (low - 0xDC00) : c);
+    used += object_text_put(is_pair ? 0x10000 + ((c - 0xD800) << 10) + (low - 0xDC00) : c,
+                            text->bytes + used);
   }
   text->used = used;
   if (text->bytes != NULL)

@@ -1,6 +1,9 @@
 #include "tools/command/lab/class_report.h"
+#include "sim/text/characters.h"
+#include "sim/text/file_text.h"
 #include "sim/text/quoted.h"
 #include "tools/command/lab/class_table.h"
+#include <stdlib.h>
 #include <string.h>
 
 #define BYTE_ORDER_MARK "\xEF\xBB\xBF"
@@ -60,13 +63,6 @@ static void mask_controls(struct text *text) {
 
 enum { COLUMN_NOTE = 6, COLUMN_COUNT = 8, COLUMN_WIDTH_MAX = 40 };
 
-static size_t width_of(const char *text) {
-  size_t width = 0;
-  for (; *text != '\0'; text++)
-    width += ((unsigned char)*text & 0xC0) != 0x80;
-  return width;
-}
-
 static void put_failure(const struct class_row *row, struct text *cell) {
   const char *details = text_get(&row->verdict.details);
   size_t unmet = row->verdict.checks - row->verdict.met;
@@ -117,7 +113,7 @@ static void write_table(const struct class_row *rows, size_t count, struct text 
   for (size_t i = 0; i <= count; i++)
     for (size_t column = 0; column < COLUMN_COUNT; column++) {
       fill_cell(i == 0 ? NULL : &rows[i - 1], column, &cell);
-      size_t width = width_of(text_get(&cell));
+      size_t width = utf8_length(text_get(&cell));
       if (width > widths[column] && width <= COLUMN_WIDTH_MAX)
         widths[column] = width;
     }
@@ -126,7 +122,7 @@ static void write_table(const struct class_row *rows, size_t count, struct text 
       if (column == COLUMN_NOTE && !has_notes)
         continue;
       fill_cell(i == 0 ? NULL : &rows[i - 1], column, &cell);
-      size_t width = width_of(text_get(&cell));
+      size_t width = utf8_length(text_get(&cell));
       text_add(out, text_get(&cell));
       text_pad(out, ' ', 2 + (width < widths[column] ? widths[column] - width : 0));
       text_add(out, column == COLUMN_COUNT - 1 ? "\n" : "");
@@ -305,16 +301,14 @@ const struct class_format *class_format_find(const char *name, bool by_trainee) 
   return NULL;
 }
 
-static bool starts_with(const char *bytes, size_t size, const char *start) {
-  return size >= strlen(start) && memcmp(bytes, start, strlen(start)) == 0;
-}
-
 bool class_report_is(const char *bytes, size_t size) {
-  size_t mark = starts_with(bytes, size, BYTE_ORDER_MARK) ? strlen(BYTE_ORDER_MARK) : 0;
-  for (size_t i = 0; i < FORMAT_COUNT; i++) {
+  struct file_text text;
+  bool is = false, is_text = file_text_decode(bytes, size, &text) == NULL;
+  for (size_t i = 0; is_text && !is && i < FORMAT_COUNT; i++) {
     const struct output_kind *kind = &formats[i].output;
-    if (starts_with(bytes + mark, size - mark, kind->prefix != NULL ? kind->prefix : kind->marker))
-      return true;
+    is = utf8_after_prefix(text.bytes, kind->prefix != NULL ? kind->prefix : kind->marker, true) !=
+         NULL;
   }
-  return false;
+  free(text.bytes);
+  return is;
 }

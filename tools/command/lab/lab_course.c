@@ -2,10 +2,9 @@
 #include "model/state/object_name.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/file_identity.h"
+#include "sim/text/file_text.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/suggestion.h"
-#include "sim/text/utf16_file.h"
-#include "sim/text/whole_file.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/lab/built_in_labs.h"
 #include <stdio.h>
@@ -132,24 +131,6 @@ bool lab_course_add_if_lab(struct lab_course *course, const char *path,
   return ok;
 }
 
-/* Returns the file as UTF-8 for free(), or NULL. */
-static char *read_order(const char *path, char error[LAB_ERROR_SIZE]) {
-  char problem[WHOLE_FILE_PROBLEM_ROOM] = "out of memory";
-  size_t size = 0;
-  char *bytes = whole_file_read(path, ORDER_BYTES_MAX, &size, problem);
-  bool wide = bytes != NULL && utf16_file_is(bytes, size);
-  char *converted = wide ? utf16_file_text(bytes, size, &size) : NULL;
-  const char *utf8 = wide ? converted : bytes;
-  char *text = utf8 != NULL ? calloc(size + 1, 1) : NULL;
-  if (text != NULL)
-    memcpy(text, utf8, size);
-  else
-    snprintf(error, LAB_ERROR_SIZE, "%s: %s", path, problem);
-  free(converted);
-  free(bytes);
-  return text;
-}
-
 /* Takes a line that names no lab. */
 static bool take_title(struct lab_course *folder, const char *line, const char *path, size_t number,
                        char error[LAB_ERROR_SIZE]) {
@@ -158,10 +139,9 @@ static bool take_title(struct lab_course *folder, const char *line, const char *
       strchr(" \t:=", line[strlen("title")]) == NULL)
     snprintf(error, LAB_ERROR_SIZE, "%s:%zu: the folder has no lab '%s'", path, number, line);
   else if (!words_begin(line, "title", &words) || words.count != 2 ||
-           words.word[1].text[0] == '\0' || strlen(words.word[1].text) >= COURSE_TITLE_SIZE ||
-           !object_text_is_utf8(words.word[1].text))
-    snprintf(error, LAB_ERROR_SIZE, "%s:%zu: expected title \"TEXT\", in UTF-8 and below %d bytes",
-             path, number, COURSE_TITLE_SIZE);
+           words.word[1].text[0] == '\0' || strlen(words.word[1].text) >= COURSE_TITLE_SIZE)
+    snprintf(error, LAB_ERROR_SIZE, "%s:%zu: expected title \"TEXT\", below %d bytes", path, number,
+             COURSE_TITLE_SIZE);
   else
     return snprintf(folder->title, sizeof folder->title, "%s", words.word[1].text) > 0;
   return false;
@@ -169,11 +149,10 @@ static bool take_title(struct lab_course *folder, const char *line, const char *
 
 bool lab_course_put_in_order(struct lab_course *folder, const char *path,
                              char error[LAB_ERROR_SIZE]) {
-  char *text = read_order(path, error);
+  size_t size = 0, placed = 0, number = 0, found = 0;
+  char *text = file_text_read(path, ORDER_BYTES_MAX, &size, error, LAB_ERROR_SIZE), *rest = text;
   if (text == NULL)
     return false;
-  size_t placed = 0, number = 0, found = 0;
-  char *rest = text + (strncmp(text, "\xEF\xBB\xBF", 3) == 0 ? 3 : 0);
   while (*rest != '\0') {
     char *name = rest + strspn(rest, " \t"), *end = name + strcspn(name, "\n");
     rest = end + (*end != '\0');

@@ -1,12 +1,12 @@
 #include "tools/command/run/known_differences.h"
+#include "sim/text/file_text.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/text.h"
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { LINE_ROOM = 2048, FIELDS = 5 };
+enum { KNOWN_BYTES_MAX = 16 << 20, FIELDS = 5 };
 
 static char *trimmed(char *text) {
   char *end = text + strlen(text);
@@ -62,21 +62,20 @@ static const char *add(struct known_differences *known, char *line, size_t numbe
 
 bool known_differences_read(const char *path, struct known_differences *known, char *error,
                             size_t room) {
-  FILE *file = fopen(path, "r");
-  char line[LINE_ROOM];
+  size_t size = 0, number = 0;
   const char *problem = NULL;
-  size_t number = 0;
-  if (file == NULL) {
-    snprintf(error, room, "%s: %s", path, strerror(errno));
+  char *text = file_text_read(path, KNOWN_BYTES_MAX, &size, error, room);
+  if (text == NULL)
     return false;
-  }
-  while (problem == NULL && fgets(line, sizeof line, file) != NULL) {
-    char *text = trimmed(line);
+  for (char *line = text, *end = NULL; problem == NULL && line < text + size; line = end + 1) {
+    end = line + strcspn(line, "\n");
+    *end = '\0';
+    line = trimmed(line);
     number++;
-    if (text[0] != '\0' && text[0] != '#')
-      problem = add(known, text, number);
+    if (line[0] != '\0' && line[0] != '#')
+      problem = add(known, line, number);
   }
-  (void)fclose(file);
+  free(text);
   if (problem != NULL)
     snprintf(error, room, "%s:%zu: %s", path, number, problem);
   return problem == NULL;

@@ -348,6 +348,8 @@ static int run_file(struct run *run, const char *path) {
     (void)keep(run, path, SCENARIO_UNUSABLE, error, 0, began_ns);
     return run->tap ? EXIT_UNUSABLE : complain("%s", error);
   }
+  if (file.is_windows_1252)
+    (void)complain("%s: not UTF-8, so it is read as Windows-1252", path);
   run->real.is_scenario_of_library = is_scenario_of_library(path);
   struct scenario_result result = play(run, path, &file);
   print_notes(&result);

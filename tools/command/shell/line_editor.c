@@ -1,4 +1,5 @@
 #include "tools/command/shell/line_editor.h"
+#include "sim/text/characters.h"
 #include "tools/command/common/terminal_text.h"
 #include <histedit.h>
 #include <locale.h>
@@ -74,18 +75,10 @@ static int read_character(EditLine *edit, wchar_t *out) {
   }
 }
 
-/* Characters, not bytes, of a piece of UTF-8. */
-static int characters(const char *text, size_t length) {
-  int count = 0;
-  for (size_t i = 0; i < length; i++)
-    count += ((unsigned char)text[i] & 0xC0) != 0x80;
-  return count;
-}
-
 static void list(const struct completion *completion) {
   size_t widest = 0, column = 0;
   for (size_t i = 0; i < completion->count; i++) {
-    size_t width = (size_t)characters(completion->candidates[i], strlen(completion->candidates[i]));
+    size_t width = utf8_length(completion->candidates[i]);
     widest = width > widest ? width : widest;
   }
   size_t columns = SCREEN_WIDTH / (widest + 2);
@@ -93,7 +86,7 @@ static void list(const struct completion *completion) {
   for (size_t i = 0; i < completion->count; i++) {
     const char *candidate = completion->candidates[i];
     bool last = ++column >= columns || i + 1 == completion->count;
-    int pad = (int)widest + 2 - characters(candidate, strlen(candidate));
+    int pad = (int)(widest + 2 - utf8_length(candidate));
     print_format(stdout, "%s%*s%s", candidate, last ? 0 : pad, "", last ? "\n" : "");
     column = last ? 0 : column;
   }
@@ -121,7 +114,7 @@ static unsigned char complete(EditLine *edit, int key) {
     /* A quote that is open stays open while there is more than one way to go on. */
     snprintf(text, sizeof text, "%.*s%s", (int)common, candidate,
              one && !goes_on && candidate[common - 1] != '=' ? " " : "");
-    el_deletestr(edit, characters(before + found->from, typed));
+    el_deletestr(edit, (int)utf8_length(before + found->from));
     result = el_insertstr(edit, text) == 0 ? CC_REFRESH : CC_ERROR;
   } else if (found->count > 1) {
     list(found);
@@ -133,13 +126,12 @@ static unsigned char complete(EditLine *edit, int key) {
 
 /* Ctrl-C at the prompt: the line is dropped, the session goes on. */
 static unsigned char abandon(EditLine *edit, int key) {
-  const LineInfo *info = el_line(edit);
+  const LineInfoW *info = el_wline(edit);
   const struct line_editor *editor = of(edit);
   (void)key;
   editor->options.abandon(editor->options.context);
-  (void)el_cursor(edit, characters(info->cursor, (size_t)(info->lastchar - info->cursor)));
-  info = el_line(edit);
-  el_deletestr(edit, characters(info->buffer, (size_t)(info->lastchar - info->buffer)));
+  (void)el_cursor(edit, (int)(info->lastchar - info->cursor));
+  el_deletestr(edit, (int)(info->lastchar - info->buffer));
   return CC_REFRESH;
 }
 

@@ -5,6 +5,7 @@
 #include "sim/scenario/session_file.h"
 #include "sim/story/live_story.h"
 #include "sim/story/narrator.h"
+#include "sim/text/file_text.h"
 #include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
@@ -155,14 +156,15 @@ static int run_pipe(struct shell *shell) {
     shell->line++;
     if (line.used > 0 && line.bytes[line.used - 1] == '\r')
       line.bytes[--line.used] = '\0';
-    if (shell->line == 1 && strncmp(text_get(&line), "\xEF\xBB\xBF", 3) == 0) /* byte order mark */
-      text_skip(&line, 3);
+    struct file_text text;
+    const char *problem = file_text_decode(text_get(&line), line.used, &text);
     if (strlen(text_get(&line)) != line.used)
-      ok = shell_say(shell, false, "", "a NUL byte: a script is plain text");
+      problem = "a NUL byte, as in UTF-16: a script on standard input is UTF-8 or Windows-1252";
     else if (is_too_long)
-      ok = shell_say(shell, false, "", "expected a line of at most 16 MiB");
-    else
-      ok = typed_text_add(shell->typed, text_get(&line), true);
+      problem = "expected a line of at most 16 MiB";
+    ok = problem != NULL ? shell_say(shell, false, "", problem)
+                         : typed_text_add(shell->typed, text.bytes, true);
+    free(text.bytes);
   }
   bool failed = line.failed || ferror(stdin);
   ok = ok && (failed || typed_text_finish(shell->typed));

@@ -4,6 +4,7 @@
 #include "sim/remote/remote_completion.h"
 #include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
+#include "sim/text/characters.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>
@@ -216,11 +217,8 @@ static bool run(struct typed_text *typed) {
 /* --- collecting lines --- */
 
 static bool begins_with_keyword(const char *text, const char *keyword) {
-  text += strspn(text, " \t");
-  for (; *keyword != '\0'; text++, keyword++)
-    if (text_lower(*text) != *keyword)
-      return false;
-  return strchr(" \t\n({", *text) != NULL;
+  const char *rest = utf8_after_prefix(text + strspn(text, " \t"), keyword, false);
+  return rest != NULL && strchr(" \t\n({", *rest) != NULL;
 }
 
 bool typed_text_is_open(const struct typed_text *typed) {
