@@ -100,3 +100,9 @@ char *text_duplicate(const char *string) {
   char *copy = malloc(size);
   return copy == NULL ? NULL : memcpy(copy, string, size);
 }
+
+void text_mend_line_ends(char *lines) {
+  if (strchr(lines, '\n') == NULL)
+    while ((lines = strchr(lines, '\r')) != NULL)
+      *lines = '\n';
+}

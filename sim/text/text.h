@@ -30,6 +30,9 @@ char *text_copy(const struct text *text);
 /* Like strdup(), which C11 lacks. */
 char *text_duplicate(const char *string);
 
+/* If only carriage returns end the lines, as on old Macs, makes line feeds of them. */
+void text_mend_line_ends(char *lines);
+
 /* Like tolower(), but whatever the locale. */
 static inline char text_lower(char c) {
   return (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);

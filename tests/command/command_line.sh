@@ -94,6 +94,8 @@ for encoding in UTF-16 WINDOWS-1252; do
 done
 expect 0 't.scn: not UTF-8, so it is read as Windows-1252' "$wsfcsim" run t.scn
 expect 0 '^Büro – € ' sh -c '{ cat t.scn && echo Get-VM; } | "$0" shell' "$wsfcsim"
+tr '\n' '\r' <clean.scn >t.scn
+expect 0 "digest $digest" "$wsfcsim" run t.scn
 iconv -f UTF-8 -t UTF-16LE clean.scn >t.scn
 expect 2 't.scn: .*UTF-16 without a byte order mark' "$wsfcsim" run t.scn
 while IFS='|' read -r line what; do

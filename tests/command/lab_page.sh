@@ -73,6 +73,7 @@ expect 0 '^Move-ClusterVirtualMachineRole APP' sources class.html text
 cp out texts
 expect 1 '' grep include texts
 expect 1 '' sh -c 'find . -name "*.log" | grep .'
+tr -d '\n' <class/course.txt >order && mv order class/course.txt # as on old Macs
 expect 0 '' page "$work/class/" --out again.html
 expect 0 '' cmp class.html again.html
 expect 0 '' page class --no-solutions --out again.html

@@ -98,6 +98,7 @@ static bool parse_commands(const char *path, const char *bytes, size_t size, siz
       .bytes = text.bytes, .size = text.size, .is_windows_1252 = text.is_windows_1252};
   if (problem != NULL)
     return wrong(error, room, path, 0, problem);
+  text_mend_line_ends(file->bytes);
   size_t own_lines = 0;
   for (line.end = 0; next_line(file->bytes, file->size, line.end, &line); own_lines++)
     if (++*lines > SCENARIO_LINES_MAX)

@@ -153,6 +153,7 @@ bool lab_course_put_in_order(struct lab_course *folder, const char *path,
   char *text = file_text_read(path, ORDER_BYTES_MAX, &size, error, LAB_ERROR_SIZE), *rest = text;
   if (text == NULL)
     return false;
+  text_mend_line_ends(text);
   while (*rest != '\0') {
     char *name = rest + strspn(rest, " \t"), *end = name + strcspn(name, "\n");
     rest = end + (*end != '\0');

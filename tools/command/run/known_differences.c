@@ -67,6 +67,7 @@ bool known_differences_read(const char *path, struct known_differences *known, c
   char *text = file_text_read(path, KNOWN_BYTES_MAX, &size, error, room);
   if (text == NULL)
     return false;
+  text_mend_line_ends(text);
   for (char *line = text, *end = NULL; problem == NULL && line < text + size; line = end + 1) {
     end = line + strcspn(line, "\n");
     *end = '\0';
