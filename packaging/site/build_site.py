@@ -81,15 +81,10 @@ class Sources:
     def write_listing(self, folder):
         lines = [f"# {folder}\n"]
         # MkDocs leaves out hidden folders, such as .github.
-        for name in sorted((one for one in os.listdir(self.root / folder) if not one.startswith(".")), key=natural_order):
+        for name in sorted(one for one in os.listdir(self.root / folder) if not one.startswith(".")):
             lines.append(f"* [{name}]({self.add(folder / name).relative_to(folder)})")
         self.write(self.added[folder], "\n".join(lines) + "\n")
         self.unsearched.add(self.added[folder])
-
-
-def natural_order(name: str) -> str:
-    """A key that sorts 0.9.0 before 0.10.0."""
-    return re.sub(r"\d+", lambda number: number[0].zfill(9), name)
 
 
 def navigation(pages):
@@ -102,7 +97,7 @@ def navigation(pages):
         elif link := re.match(r"\* \[(.+?)\]\((.+?)\)", line):
             page = INDEX.parent / link[2]
             below = [str(file.relative_to(pages)) for file in (pages / page.with_suffix("")).glob("*.md")]
-            below.sort(key=natural_order)
+            below.sort()
             entries.append({link[1]: [str(page), *below] if below else str(page)})
     return sections
 

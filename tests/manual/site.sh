@@ -6,8 +6,8 @@ root=$1
 ! grep -E 'href="https://github.com' "$root/build/site/index.html" "$root/build/site/docs/install.html" ||
   { echo 'a site without a repository has invented an address'; exit 1; }
 WSFCSIM=$2/wsfcsim "$root/tools/site" Example/Cluster-Sim || exit # site.test.ts expects this name
-grep -o 'href="upgrading/[0-9.]*html" class="md-nav' "$root/build/site/docs/upgrading.html" | tr -d '\n' |
-  grep -q '/0\.9\.0\..*/0\.10\.0\.' || { echo 'expected 0.9.0 before 0.10.0 in the navigation'; exit 1; }
+grep -o 'href="fidelity/[a-z-]*.html" class="md-nav' "$root/build/site/docs/fidelity.html" | tr -d '\n' |
+  grep -q '/cmdlets\..*/vms\.' || { echo 'expected the pages of fidelity/ in the navigation, sorted by name'; exit 1; }
 check() { python3 -B "$root/tests/manual/site_links.py" "$1"; }
 
 # The check must find each kind of problem.
