@@ -1,4 +1,4 @@
-# The commands of PSWindowsUpdate that work through scheduled tasks. They are modelled only in a rehearsal that runs tasks.
+# The commands of PSWindowsUpdate that work through scheduled tasks. They are modelled only in a rehearsal.
 
 function Invoke-WUJob {
     # .SYNOPSIS

@@ -1,4 +1,4 @@
-# The commands for tasks that run. They are modelled only in a rehearsal that runs tasks (docs/testing/rehearsal.md).
+# The commands for tasks that run. They are modelled only in a rehearsal (docs/testing/rehearsal.md).
 
 # The last run of each task: its Id for HostTasks.cs, and its Time.
 function RunsOf([string]$Computer) { [Wsfcsim.HostStore]::new($Computer, 'task-runs') }
