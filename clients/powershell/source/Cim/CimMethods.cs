@@ -41,7 +41,7 @@ namespace Wsfcsim
             }
             if (
                 instance == null
-                && (method.Work.Contains("$") || method.Work.Contains(" = ") || Special.ContainsKey(method.Work))
+                && (method.Work.Contains('$') || method.Work.Contains(" = ") || Special.ContainsKey(method.Work))
             )
                 throw CimError.Wrong($"The method {method.Name} of {type.CimClassName} needs an instance.");
             if (Special.TryGetValue(method.Work, out Func<CimInstance, Dictionary<string, object>, object> special))
@@ -103,7 +103,7 @@ namespace Wsfcsim
                     : arguments.TryGetValue(absent[0], out object given) ? given
                     : absent.Length > 1 ? absent[1]
                     : null;
-                bool isLeftOut = source.EndsWith("|", StringComparison.Ordinal) && value is "" or Array { Length: 0 };
+                bool isLeftOut = source.EndsWith('|') && value is "" or Array { Length: 0 };
                 if (value != null && !false.Equals(value) && !isLeftOut)
                     parameters.Add(words[i].Substring(1), value);
             }

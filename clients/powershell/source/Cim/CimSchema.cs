@@ -175,7 +175,7 @@ namespace Wsfcsim
             ReferenceClassName = parts.Length > 1 ? parts[1] : null;
             CimType = Words.TryGetValue(parts[0], out CimType its)
                 ? its
-                : (CimType)Enum.Parse(typeof(CimType), parts[0].Replace("[]", "Array"), true);
+                : Enum.Parse<CimType>(parts[0].Replace("[]", "Array"), true);
         }
 
         private static readonly Dictionary<string, CimType> Words = new Dictionary<string, CimType>
@@ -209,7 +209,7 @@ namespace Wsfcsim
                 words.Length > 1 ? new CimDeclaration("", words[0], CimFlags.None, "").CimType : CimType.Unknown;
             Results = words.Last().Split('=');
             Parameters = parameters
-                .Split(new[] { ';' }, StringSplitOptions.RemoveEmptyEntries)
+                .Split(';', StringSplitOptions.RemoveEmptyEntries)
                 .Select(text => text.Split(' '))
                 .Select(word => new CimDeclaration(
                     word.Last(),

@@ -38,7 +38,7 @@ namespace Wsfcsim
             );
 
         private static string[] Texts(ClusterHandle handle, uint code) =>
-            handle.AskText(code).Split(new[] { '\0' }, StringSplitOptions.RemoveEmptyEntries);
+            handle.AskText(code).Split('\0', StringSplitOptions.RemoveEmptyEntries);
 
         /// <summary>Returns the resource's checkpoints that match the parameters; by default both kinds.</summary>
         private static List<object> Chosen(ClusterCmdlet cmdlet, ClusterResource resource)
@@ -58,7 +58,7 @@ namespace Wsfcsim
                 if (crypto || !registry)
                     found.AddRange(
                         Texts(handle, GetCrypto)
-                            .Select(text => text.Split(new[] { '\\' }, 3))
+                            .Select(text => text.Split('\\', 3))
                             .Where(parts => name.IsMatch(parts[1]))
                             .Select(parts => new ClusterCryptoCheckpoint
                             {

@@ -262,7 +262,7 @@ namespace Microsoft.FailoverClusters.PowerShell
         internal override Func<IntPtr, string, int> Rename => ClusApi.SetClusterNetworkName;
 
         internal override string Source(string property) =>
-            property.StartsWith("Ipv", StringComparison.Ordinal) ? "IPv" + property.Substring(3) : property;
+            property.StartsWith("Ipv", StringComparison.Ordinal) ? "IPv" + property[3..] : property;
 
         internal override bool Computed(ClusterHandle handle, string property, out object value)
         {

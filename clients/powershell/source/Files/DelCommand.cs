@@ -15,9 +15,8 @@ namespace Wsfcsim
         /// <summary>Returns the exit code. As on Windows, it is 0 even if a file is missing or in use.</summary>
         internal static int Run(string[] arguments, TextWriter errors)
         {
-            string options = string.Concat(arguments.Where(one => one.StartsWith("/", StringComparison.Ordinal)))
-                .ToUpperInvariant();
-            string[] paths = arguments.Where(one => !one.StartsWith("/", StringComparison.Ordinal)).ToArray();
+            string options = string.Concat(arguments.Where(one => one.StartsWith('/'))).ToUpperInvariant();
+            string[] paths = arguments.Where(one => !one.StartsWith('/')).ToArray();
             if (Regex.Match(options, "/(?![FQS](/|$))[^/]*") is { Success: true } unknown)
             {
                 Gaps.Record(GapKind.Parameter, "del " + unknown.Value);

@@ -4,7 +4,6 @@
 #nullable enable
 using System;
 using System.Collections.Generic;
-using System.Diagnostics;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
@@ -52,19 +51,12 @@ namespace Wsfcsim
         private static extern int MakeLink(byte[] target, byte[] path);
 
         // CreateTempSubdirectory is mkdtemp(): a random name, mode 0700, and never a folder that exists.
-        // .NET Standard 2.0 does not declare it.
         private static string MakePrivateFolder()
         {
-            var create =
-                (Func<string, DirectoryInfo>)
-                    Delegate.CreateDelegate(
-                        typeof(Func<string, DirectoryInfo>),
-                        typeof(Directory).GetMethod("CreateTempSubdirectory")!
-                    );
-            DirectoryInfo root = create("wsfcsim-");
+            DirectoryInfo root = Directory.CreateTempSubdirectory("wsfcsim-");
             // A rehearsal removes our files if this process is killed (tools/command/rehearse/rehearsal_litter.c).
             if (Rehearsal.Setting("LINKS") is { Length: > 0 } register)
-                _ = MakeLink(Utf8(root.FullName), Utf8($"{register}/process-{Process.GetCurrentProcess().Id}"));
+                _ = MakeLink(Utf8(root.FullName), Utf8($"{register}/process-{Environment.ProcessId}"));
             AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
                 HostDrives.Try(() =>
                 {

@@ -31,9 +31,7 @@ namespace Wsfcsim.Windows
         public static bool HasExtension(string? path) => Path.HasExtension(GetFileName(path));
 
         public static string? ChangeExtension(string? path, string? extension) =>
-            path == null
-                ? null
-                : path.Substring(0, NameStart(path)) + Path.ChangeExtension(GetFileName(path), extension);
+            path == null ? null : path[..NameStart(path)] + Path.ChangeExtension(GetFileName(path), extension);
 
         public static string? GetDirectoryName(string? path)
         {

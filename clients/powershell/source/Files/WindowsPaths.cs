@@ -34,7 +34,7 @@ namespace Wsfcsim
         /// </summary>
         public static bool IsOnCurrentDrive(string path)
         {
-            if (!HostFolders.Enabled || !path.StartsWith(@"\", StringComparison.Ordinal))
+            if (!HostFolders.Enabled || !path.StartsWith('\\'))
                 return false;
             Match start = Regex.Match(path, @"^\\([^\\/]+)([\\/]+[^\\/*?]+([\\/]|$))?");
             string top = "/" + start.Groups[1].Value;

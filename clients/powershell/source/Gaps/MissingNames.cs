@@ -213,7 +213,7 @@ namespace Wsfcsim
             string path = cmdlet
                 ?.MyInvocation.BoundParameters.Values.SelectMany(Lines.Items)
                 .OfType<string>()
-                .FirstOrDefault(one => one.IndexOf(root + ":", StringComparison.OrdinalIgnoreCase) >= 0)
+                .FirstOrDefault(one => one.Contains(root + ":", StringComparison.OrdinalIgnoreCase))
                 ?? root + ":";
             RecordOnce(path);
         }

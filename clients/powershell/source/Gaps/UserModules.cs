@@ -137,7 +137,7 @@ namespace Wsfcsim
             && (Readable(() => Directory.GetDirectories(folder)) ?? Array.Empty<string>())
                 .Append(folder)
                 .SelectMany(place => FilesWithNames(place, Path.GetFileName(folder)))
-                .Any(file => TextOf(file).IndexOf(name, StringComparison.OrdinalIgnoreCase) >= 0);
+                .Any(file => TextOf(file).Contains(name, StringComparison.OrdinalIgnoreCase));
 
         internal static List<PSModuleInfo> Run(string command, Dictionary<string, object> parameters)
         {

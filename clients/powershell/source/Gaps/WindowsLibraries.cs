@@ -3,6 +3,7 @@
 using System;
 using System.Linq;
 using System.Reflection;
+using System.Runtime.Loader;
 using System.Text.RegularExpressions;
 using Resolver = System.Func<System.Reflection.Assembly, string, System.IntPtr>;
 
@@ -16,9 +17,8 @@ namespace Wsfcsim
         /// </summary>
         internal static void Watch()
         {
-            Type? contexts = typeof(object).Assembly.GetType("System.Runtime.Loader.AssemblyLoadContext");
-            object? context = contexts?.GetProperty("Default")?.GetValue(null);
-            FieldInfo? field = contexts?.GetField("_resolvingUnmanagedDll", RunningScript.AnyMember);
+            AssemblyLoadContext context = AssemblyLoadContext.Default;
+            FieldInfo? field = typeof(AssemblyLoadContext).GetField("_resolvingUnmanagedDll", RunningScript.AnyMember);
             if (field == null)
             {
                 Gaps.Record(GapKind.Feature, "finding calls of DLLs in this version of .NET");

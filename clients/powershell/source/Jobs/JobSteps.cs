@@ -101,7 +101,7 @@ namespace Wsfcsim
 
         private void FailForLostCluster()
         {
-            object? target = _queue.First.Value.Target;
+            object? target = _queue.First!.Value.Target;
             Abandon();
             Fail(new ClusterCmdletException("The simulated cluster was replaced before the job had ended."), target);
             job.Finish();
@@ -162,7 +162,7 @@ namespace Wsfcsim
         // As in ClusterCmdlet.Each, an error skips the rest of the work for its VM.
         private void RunFirstStep()
         {
-            (object? target, Action step) = _queue.First.Value;
+            (object? target, Action step) = _queue.First!.Value;
             _queue.RemoveFirst();
             try
             {
@@ -171,7 +171,7 @@ namespace Wsfcsim
             catch (ClusterCmdletException e)
             {
                 Fail(e, target);
-                while (_queue.Count > 0 && ReferenceEquals(_queue.First.Value.Target, target))
+                while (_queue.Count > 0 && ReferenceEquals(_queue.First!.Value.Target, target))
                     _queue.RemoveFirst();
             }
         }

@@ -38,7 +38,7 @@ namespace Wsfcsim
                 : string.Join(" ", Command.Select(word => IsUnquotedName(word) ? Lines.Quote(word) : word));
 
         private static bool IsUnquotedName(string word) =>
-            word.Contains(' ') && word.IndexOfAny(new[] { '"', '\'', '=' }) < 0;
+            word.Contains(' ') && word.AsSpan().IndexOfAny('"', '\'', '=') < 0;
 
         private static Answer Ask(string line)
         {

@@ -34,29 +34,7 @@ namespace Wsfcsim
                 Modules = modules;
                 MarkSession();
                 _path = Variable("WSFCSIM_LIBRARY") ?? candidates.FirstOrDefault(File.Exists) ?? Installed;
-                // .NET Standard 2.0 does not declare NativeLibrary; every PowerShell 7 has it.
-                Type native = Type.GetType(
-                    "System.Runtime.InteropServices.NativeLibrary, System.Runtime.InteropServices",
-                    true
-                );
-                Type resolver = Type.GetType(
-                    "System.Runtime.InteropServices.DllImportResolver, System.Runtime.InteropServices",
-                    true
-                );
-                _load = native.GetMethod("Load", new[] { typeof(string) });
-                native
-                    .GetMethod("SetDllImportResolver")
-                    .Invoke(
-                        null,
-                        new object[]
-                        {
-                            typeof(Library).Assembly,
-                            Delegate.CreateDelegate(
-                                resolver,
-                                typeof(Library).GetMethod(nameof(Resolve), BindingFlags.NonPublic | BindingFlags.Static)
-                            ),
-                        }
-                    );
+                NativeLibrary.SetDllImportResolver(typeof(Library).Assembly, Resolve);
                 Gaps.Watch();
             }
         }
@@ -64,7 +42,7 @@ namespace Wsfcsim
         // Child processes, such as those of Start-Job, inherit this variable and warn that their cluster is separate.
         private static void MarkSession()
         {
-            string own = System.Diagnostics.Process.GetCurrentProcess().Id.ToString(CultureInfo.InvariantCulture),
+            string own = Environment.ProcessId.ToString(CultureInfo.InvariantCulture),
                 before = Variable("WSFCSIM_SESSION");
             _startedByAnother = before != null && before != own;
             Environment.SetEnvironmentVariable("WSFCSIM_SESSION", own);
@@ -79,7 +57,6 @@ namespace Wsfcsim
         internal static void Warn(string text) =>
             _warning = _warning == null || _warning == text ? text : _warning + "\n" + text;
 
-        private static MethodInfo _load;
         private static IntPtr _library;
 
         internal static string Installed =>
@@ -95,15 +72,15 @@ namespace Wsfcsim
             {
                 // Load only once: a rebuilt file would load as a second library with a separate cluster.
                 if (_library == IntPtr.Zero)
-                    _library = (IntPtr)_load.Invoke(null, new object[] { _path });
+                    _library = NativeLibrary.Load(_path);
                 return _library;
             }
-            catch (TargetInvocationException e)
+            catch (Exception e) when (e is DllNotFoundException or BadImageFormatException)
             {
                 throw new ClusterCmdletException(
                     $"The library of the simulated cluster ({_path}) cannot be loaded: "
                         + "build the project or install the package wsfcsim.",
-                    e.InnerException
+                    e
                 );
             }
         }
@@ -121,15 +98,8 @@ namespace Wsfcsim
             string sibling = Path.GetFileName(_path).StartsWith(Installed, StringComparison.Ordinal)
                 ? Path.GetFileName(_path)
                 : Installed;
-            object[] file = { Path.Combine(Path.GetDirectoryName(_path), sibling.Replace("clusapi", name)) };
-            try
-            {
-                return (IntPtr)_load.Invoke(null, file);
-            }
-            catch (TargetInvocationException)
-            {
-                return IntPtr.Zero; // the caller records a gap
-            }
+            string file = Path.Combine(Path.GetDirectoryName(_path), sibling.Replace("clusapi", name));
+            return NativeLibrary.TryLoad(file, out IntPtr library) ? library : IntPtr.Zero; // the caller records a gap
         }
 
         /// <summary>Counts calls to the library. Cached values are stale when it changes.</summary>
@@ -464,7 +434,7 @@ namespace Wsfcsim
                 try
                 {
                     JobSteps.ResumeAll();
-                    return goesOn?.Invoke(TextAt(progress)) ?? true;
+                    return goesOn?.Invoke(Marshal.PtrToStringUTF8(progress)) ?? true;
                 }
                 catch (Exception e)
                 {
@@ -546,21 +516,11 @@ namespace Wsfcsim
                 )
                 : Encoding.UTF8.GetBytes(text + "\0");
 
-        private static string TextAt(IntPtr text)
-        {
-            int length = 0;
-            while (Marshal.ReadByte(text, length) != 0)
-                length++;
-            var bytes = new byte[length];
-            Marshal.Copy(text, bytes, 0, length);
-            return Encoding.UTF8.GetString(bytes);
-        }
-
         internal static Answer Read(IntPtr answer)
         {
             if (answer == IntPtr.Zero)
                 throw new InsufficientMemoryException("The simulator ran out of memory.");
-            string json = TextAt(answer);
+            string json = Marshal.PtrToStringUTF8(answer);
             ClusApi.WsfcsimFree(answer);
             return new Answer(Json.Read(json));
         }

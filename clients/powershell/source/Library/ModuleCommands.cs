@@ -72,7 +72,7 @@ namespace Wsfcsim
 
         // Previews, such as 7.7.0-preview.2, differ from one another.
         private static string WithoutPatch(string version) =>
-            version.IndexOf('-') >= 0 ? version : version.Substring(0, version.LastIndexOf('.'));
+            version.Contains('-') ? version : version.Substring(0, version.LastIndexOf('.'));
 
         private static Command[] Generate(SessionState state) =>
             state

@@ -41,9 +41,9 @@ namespace Wsfcsim
         {
             string parameter = key[0],
                 source = key.Last();
-            if (parameter.StartsWith("-", StringComparison.Ordinal))
+            if (parameter.StartsWith('-'))
                 return " " + parameter;
-            if (source.StartsWith("'", StringComparison.Ordinal))
+            if (source.StartsWith('\''))
                 return $" -{parameter} {source}";
             string value = $"{read(source)}";
             return value.Length == 0 || value == Guid.Empty.ToString()

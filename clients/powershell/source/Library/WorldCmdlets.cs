@@ -142,7 +142,7 @@ namespace Wsfcsim
         protected override void Run()
         {
             TimeSpan time = default;
-            bool isSpan = Duration.Contains(":") && TimeSpan.TryParse(Duration, CultureInfo.InvariantCulture, out time);
+            bool isSpan = Duration.Contains(':') && TimeSpan.TryParse(Duration, CultureInfo.InvariantCulture, out time);
             Warn(
                 Library.Run(
                     "advance " + (isSpan ? (time.Ticks / 10).ToString(CultureInfo.InvariantCulture) + "us" : Duration)

@@ -155,7 +155,7 @@ namespace Wsfcsim
                     ? defaultChoice
                     : labels.FindIndex(label =>
                         Plain(label).Equals(answer, StringComparison.OrdinalIgnoreCase)
-                        || label.IndexOf("&" + answer, StringComparison.OrdinalIgnoreCase) >= 0
+                        || label.Contains("&" + answer, StringComparison.OrdinalIgnoreCase)
                     );
             var question = new Question($"{caption} {message}", IndexOf("Yes") >= 0 ? "Yes" : null);
             return question.Answer(answer => IndexOf(answer) >= 0) is string chosen

@@ -41,7 +41,7 @@ namespace Wsfcsim
             if (!Library.IsRehearsal)
                 return;
             text = OneLine(text);
-            Library.Peek($"#{word} {(text.Length > FactLength ? text.Substring(0, FactLength) + "..." : text)}");
+            Library.Peek($"#{word} {(text.Length > FactLength ? text[..FactLength] + "..." : text)}");
         }
 
         /// <summary>Returns the rehearsal's answer to a fact. Empty outside a rehearsal, and after the run.</summary>

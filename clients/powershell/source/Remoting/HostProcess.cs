@@ -76,15 +76,10 @@ namespace Wsfcsim
 
         private static ProcessStartInfo StartOf(string line, string? folder, IDictionary? variables)
         {
-            // .NET Standard 2.0 has no ArgumentList, so the line is quoted as .NET splits it again.
-            string quoted = Regex.Replace(line, @"(\\*)(""|\z)", found =>
-                found.Groups[1].Value + found.Groups[1].Value + (found.Groups[2].Length > 0 ? "\\\"" : "")
-            );
-            var start = new ProcessStartInfo(
-                Environment.GetEnvironmentVariable("WSFCSIM_PROGRAM"),
-                $"--as program \"{quoted}\""
-            )
+            var start = new ProcessStartInfo
             {
+                FileName = Environment.GetEnvironmentVariable("WSFCSIM_PROGRAM"),
+                ArgumentList = { "--as", "program", line },
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,

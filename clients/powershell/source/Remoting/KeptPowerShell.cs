@@ -7,6 +7,7 @@ using System.IO;
 using System.Linq;
 using System.Management.Automation.Runspaces;
 using System.Reflection;
+using System.Runtime.Loader;
 using System.Text;
 using System.Text.RegularExpressions;
 using System.Threading;
@@ -35,9 +36,7 @@ namespace Wsfcsim
             {
                 int variablesEnd = Array.IndexOf(message, "");
                 Restore(variables);
-                foreach (
-                    string[] parts in message.Take(variablesEnd).Skip(1).Select(one => one.Split(new[] { '=' }, 2))
-                )
+                foreach (string[] parts in message.Take(variablesEnd).Skip(1).Select(one => one.Split('=', 2)))
                     Environment.SetEnvironmentVariable(parts[0], parts[1]);
                 Directory.SetCurrentDirectory(message[0]);
                 Environment.ExitCode = Run(message.Skip(variablesEnd + 1).ToArray());
@@ -92,14 +91,12 @@ namespace Wsfcsim
         }
 
         // The host can start only once, so each command gets a copy of its assembly, and PowerShell must forget the
-        // runspace of the last one. .NET Standard 2.0 does not declare AssemblyLoadContext.
+        // runspace of the last one.
         private static int StartHost(string[] arguments)
         {
-            Type contexts = typeof(object).Assembly.GetType("System.Runtime.Loader.AssemblyLoadContext", true)!;
-            object? context = Activator.CreateInstance(contexts, "command", false);
             FieldOfRunspaces("s_primaryRunspace").SetValue(null, null);
             string file = Assembly.Load("Microsoft.PowerShell.ConsoleHost").Location;
-            var host = (Assembly)contexts.GetMethod("LoadFromAssemblyPath")!.Invoke(context, new object[] { file })!;
+            Assembly host = new AssemblyLoadContext("command").LoadFromAssemblyPath(file);
             MethodInfo start = host.GetType("Microsoft.PowerShell.UnmanagedPSEntry", true)!
                 .GetMethod("Start", new[] { typeof(string[]), typeof(int) })!;
             return (int)start.Invoke(null, new object[] { arguments, arguments.Length })!;

@@ -57,12 +57,8 @@ namespace Wsfcsim
         }
 
         // Parameters of scripts have the type PSSession, whose constructor needs a real connection. So the handle is
-        // an empty PSSession, and added members hide its properties. .NET Standard 2.0 does not declare the method.
-        private static PSSession NewHandle() =>
-            (PSSession)
-                typeof(RuntimeHelpers)
-                    .GetMethod("GetUninitializedObject")!
-                    .Invoke(null, new object[] { typeof(PSSession) })!;
+        // an empty PSSession, and added members hide its properties.
+        private static PSSession NewHandle() => (PSSession)RuntimeHelpers.GetUninitializedObject(typeof(PSSession));
 
         /// <summary>Null for a session of PowerShell's own.</summary>
         public static PersistentSession? Of(PSSession? handle) =>

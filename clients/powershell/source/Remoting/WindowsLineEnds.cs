@@ -34,7 +34,7 @@ namespace Wsfcsim
         public override void Write(char[] buffer, int index, int count)
         {
             string text = new string(buffer, index, count);
-            bool hasErrors = text.IndexOf("<S S=\"Error\">", StringComparison.Ordinal) >= 0;
+            bool hasErrors = text.Contains("<S S=\"Error\">", StringComparison.Ordinal);
             Write(hasErrors ? Regex.Replace(text, "(?<!_x000D_)_x000A_", "_x000D__x000A_") : text);
         }
 

@@ -28,7 +28,10 @@ namespace Wsfcsim.Windows
         public static bool HasShutdownStarted => Environment.HasShutdownStarted;
         public static bool Is64BitOperatingSystem => Environment.Is64BitOperatingSystem;
         public static bool Is64BitProcess => Environment.Is64BitProcess;
+        public static bool IsPrivilegedProcess => Environment.IsPrivilegedProcess;
         public static string NewLine => Environment.NewLine;
+        public static int ProcessId => Environment.ProcessId;
+        public static string? ProcessPath => Environment.ProcessPath;
         public static int ProcessorCount => Environment.ProcessorCount;
         public static string StackTrace => Environment.StackTrace;
         public static string SystemDirectory => @"C:\Windows\system32";
@@ -50,13 +53,8 @@ namespace Wsfcsim.Windows
             set => Environment.ExitCode = value;
         }
 
-        // These are newer than .NET Standard 2.0, for which the package is built.
-        public static object? CpuUsage => Read(nameof(CpuUsage));
-        public static object? IsPrivilegedProcess => Read(nameof(IsPrivilegedProcess));
-        public static object? ProcessId => Read(nameof(ProcessId));
-        public static object? ProcessPath => Read(nameof(ProcessPath));
-
-        private static object? Read(string name) => typeof(Environment).GetProperty(name)?.GetValue(null);
+        // This is newer than .NET 8, for which the package is built.
+        public static object? CpuUsage => typeof(Environment).GetProperty(nameof(CpuUsage))?.GetValue(null);
 
         public static void Exit(int code) => Environment.Exit(code);
 

@@ -48,9 +48,9 @@ namespace Wsfcsim.Windows
 
         public static new long GetTimestamp() => ToTimestamp(Now);
 
-        public static TimeSpan GetElapsedTime(long start) => GetElapsedTime(start, GetTimestamp());
+        public static new TimeSpan GetElapsedTime(long start) => GetElapsedTime(start, GetTimestamp());
 
-        public static TimeSpan GetElapsedTime(long start, long end) => FromTimestamp(end - start);
+        public static new TimeSpan GetElapsedTime(long start, long end) => FromTimestamp(end - start);
 
         [SuppressMessage("Naming", "CA1711", Justification = "It is the name in .NET.")]
         public static new HostStopwatch StartNew()

@@ -21,11 +21,8 @@ namespace Wsfcsim
         private static string Root => HostFolders.Root + "/stores";
 
         // Names ignore case, and may be longer than the name of a file.
-        private static string FileName(string name)
-        {
-            using var hash = SHA256.Create();
-            return BitConverter.ToString(hash.ComputeHash(Encoding.UTF8.GetBytes(name.ToUpperInvariant())), 0, 16);
-        }
+        private static string FileName(string name) =>
+            BitConverter.ToString(SHA256.HashData(Encoding.UTF8.GetBytes(name.ToUpperInvariant())), 0, 16);
 
         /// <summary>Resets supplied services, and empties all stores unless they belong to another process.</summary>
         internal static void Clear()
