@@ -153,6 +153,14 @@ Describe 'The simulated world' {
         { Invoke-Wsfcsim 'fault host X crash' -ErrorAction Stop } | Should -Throw "there is no host 'X'"
     }
 
+    It 'reads the types and the order of the members of an answer' {
+        $parse = [Wsfcsim.Record].GetMethod('Parse', [System.Reflection.BindingFlags]'NonPublic, Static')
+        $record = $parse.Invoke($null, '{"z":4294967295,"a":4294967296,"m":12.000000,"b":-1,"t":true,"s":"\u00e9\n","l":[null]}')
+        $members = foreach ($name in $record.Names) { "$name $($record[$name].GetType().Name) $($record[$name])" }
+        $members | Should -Be 'z UInt32 4294967295', 'a UInt64 4294967296', 'm Decimal 12.000000', 'b Decimal -1',
+            't Boolean True', "s String `u{e9}`n", 'l Object[] '
+    }
+
     It 'has a timeline on the clock of Get-Date' {
         Step-SimulatedTime 5min
         Invoke-Wsfcsim fault host NODE1 crash

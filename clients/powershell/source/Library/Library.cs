@@ -522,7 +522,7 @@ namespace Wsfcsim
                 throw new InsufficientMemoryException("The simulator ran out of memory.");
             string json = Marshal.PtrToStringUTF8(answer);
             ClusApi.WsfcsimFree(answer);
-            return new Answer(Json.Read(json));
+            return new Answer(Record.Parse(json));
         }
     }
 }

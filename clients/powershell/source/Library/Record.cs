@@ -5,6 +5,7 @@ using System.Collections.Generic;
 using System.Globalization;
 using System.Linq;
 using System.Management.Automation;
+using System.Text.Json;
 using Microsoft.FailoverClusters.PowerShell;
 using Microsoft.HyperV.PowerShell;
 
@@ -19,12 +20,50 @@ namespace Wsfcsim
             _members = members;
         }
 
+        /// <summary>An object becomes a Record, an array an object[], and a number a uint, ulong or decimal.</summary>
+        internal static Record Parse(string json)
+        {
+            using JsonDocument document = JsonDocument.Parse(json, new JsonDocumentOptions { MaxDepth = int.MaxValue });
+            return ReadObject(document.RootElement);
+        }
+
+        private static Record ReadObject(JsonElement json)
+        {
+            var members = new Dictionary<string, object?>();
+            foreach (JsonProperty member in json.EnumerateObject())
+                members[member.Name] = ReadValue(member.Value);
+            return new Record(members);
+        }
+
+        // LINQ over JsonElement would have to be compiled at every start of PowerShell.
+        private static object?[] ReadArray(JsonElement json)
+        {
+            var items = new object?[json.GetArrayLength()];
+            int count = 0;
+            foreach (JsonElement item in json.EnumerateArray())
+                items[count++] = ReadValue(item);
+            return items;
+        }
+
+        private static object? ReadValue(JsonElement json) =>
+            json.ValueKind switch
+            {
+                JsonValueKind.Object => ReadObject(json),
+                JsonValueKind.Array => ReadArray(json),
+                JsonValueKind.String => json.GetString(),
+                JsonValueKind.Number when json.TryGetUInt32(out uint number) => number,
+                JsonValueKind.Number when json.TryGetUInt64(out ulong number) => number,
+                JsonValueKind.Number => json.GetDecimal(),
+                JsonValueKind.Null => null,
+                _ => json.GetBoolean(),
+            };
+
         /// <summary>The class that the answer names for this object, if it names one.</summary>
         internal string? ClassName { get; set; }
 
         public IEnumerable<string> Names => _members.Keys;
 
-        /// <summary>The member as Json has read it; null if there is none.</summary>
+        /// <summary>The member as Parse has read it; null if there is none.</summary>
         public object? this[string name] => _members.TryGetValue(name, out object? value) ? value : null;
 
         internal string Text(string name) => (string?)this[name] ?? "";
