@@ -236,7 +236,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL Linux AND MICROHTTPD_FOUND AND JANSSON_FOUND AND G
   wsfcsim_library(winrm sim/winrm http)
   target_link_libraries(wsfcsim-winrm PRIVATE PkgConfig::EXPAT PkgConfig::LIBUV)
   target_include_directories(wsfcsim-winrm SYSTEM PRIVATE ${MICROHTTPD_INCLUDE_DIRS} ${GNUTLS_INCLUDE_DIRS})
-  target_compile_definitions(wsfcsim-winrm PRIVATE _GNU_SOURCE WSFCSIM_GNUTLS_FOLDER="${GNUTLS_LIBDIR}") # see winrm_secrets.h
+  target_compile_definitions(wsfcsim-winrm PRIVATE _GNU_SOURCE WSFCSIM_GNUTLS_FOLDER="${GNUTLS_LIBDIR}") # see tls_library.h
   target_link_libraries(wsfcsim PRIVATE wsfcsim-winrm)
   set_property(SOURCE tools/command/remote/winrm_command.c tools/command/remote/winrm_files.c APPEND PROPERTY COMPILE_DEFINITIONS WSFCSIM_WINRM)
 endif()

@@ -1,7 +1,5 @@
 #include "sim/winrm/winrm_secrets.h"
-#include "sim/text/shared_library.h"
-#include "sim/winrm/base64.h"
-#include <gnutls/x509.h>
+#include "sim/winrm/tls_library.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -9,41 +7,6 @@
 #include <time.h>
 
 enum { DAY = 24 * 60 * 60, VALID_DAYS = 365, PEM_SIZE = 65536 };
-
-#define GNUTLS_FUNCTIONS(FUNCTION)                                                                 \
-  FUNCTION(memcmp)                                                                                 \
-  FUNCTION(x509_crt_deinit)                                                                        \
-  FUNCTION(x509_crt_export)                                                                        \
-  FUNCTION(x509_crt_init)                                                                          \
-  FUNCTION(x509_crt_set_activation_time)                                                           \
-  FUNCTION(x509_crt_set_basic_constraints)                                                         \
-  FUNCTION(x509_crt_set_dn)                                                                        \
-  FUNCTION(x509_crt_set_expiration_time)                                                           \
-  FUNCTION(x509_crt_set_key)                                                                       \
-  FUNCTION(x509_crt_set_key_purpose_oid)                                                           \
-  FUNCTION(x509_crt_set_serial)                                                                    \
-  FUNCTION(x509_crt_set_subject_alt_name)                                                          \
-  FUNCTION(x509_crt_set_version)                                                                   \
-  FUNCTION(x509_crt_sign2)                                                                         \
-  FUNCTION(x509_privkey_deinit)                                                                    \
-  FUNCTION(x509_privkey_export)                                                                    \
-  FUNCTION(x509_privkey_generate)                                                                  \
-  FUNCTION(x509_privkey_init)
-
-static struct {
-#define MEMBER(name) __typeof__(gnutls_##name) *name;
-  GNUTLS_FUNCTIONS(MEMBER)
-#undef MEMBER
-} tls;
-
-static bool load_library(void) {
-  static const char *const files[] = {"libgnutls.so.30", WSFCSIM_GNUTLS_FOLDER "/libgnutls.so.30",
-                                      NULL};
-#define FIND(name) {"gnutls_" #name, &tls.name},
-  const struct shared_function functions[] = {GNUTLS_FUNCTIONS(FIND)};
-#undef FIND
-  return shared_library_load(files, functions, sizeof functions / sizeof functions[0]);
-}
 
 static bool add_name(gnutls_x509_crt_t certificate, gnutls_x509_subject_alt_name_t type,
                      const void *name, size_t size) {
@@ -104,7 +67,7 @@ const char *winrm_secrets_make(const struct string_list *hosts,
   gnutls_x509_privkey_t key = NULL;
   uint64_t random[2];
   *secrets = (struct winrm_secrets){.password = ""};
-  if (!load_library())
+  if (!tls_library_load())
     return "this computer has no TLS library; install libgnutls30";
   if (uv_random(NULL, NULL, random, sizeof random, 0, NULL) != 0)
     return "the system gives no random numbers for a password";
@@ -131,7 +94,7 @@ void winrm_secrets_free(struct winrm_secrets *secrets) {
 bool winrm_secrets_admit(const struct winrm_secrets *secrets, const char *credentials) {
   const size_t prefix = strlen(WINRM_USER ":");
   struct text given = {0};
-  bool admitted = base64_decode(credentials, &given) &&
+  bool admitted = tls_base64_decode(credentials, &given) &&
                   given.used == prefix + WINRM_PASSWORD_DIGITS &&
                   strncasecmp(given.bytes, WINRM_USER ":", prefix) == 0 &&
                   tls.memcmp(given.bytes + prefix, secrets->password, WINRM_PASSWORD_DIGITS) == 0;

@@ -1,7 +1,6 @@
 #ifndef SIM_WINRM_WINRM_SECRETS_H
 #define SIM_WINRM_WINRM_SECRETS_H
-/* The password and the certificate of a listener. GnuTLS does the cryptography, and is loaded only
- * here for the reason that http_library.h gives. */
+/* The password and the certificate of a listener. */
 #include "sim/text/string_list.h"
 #include <uv.h>
 

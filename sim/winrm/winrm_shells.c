@@ -1,6 +1,6 @@
 #include "sim/winrm/winrm_shells.h"
 #include "sim/remote/remote_lines.h"
-#include "sim/winrm/base64.h"
+#include "sim/winrm/tls_library.h"
 #include "sim/winrm/wsman_reply.h"
 #include <inttypes.h>
 #include <stdlib.h>
@@ -190,7 +190,7 @@ static enum winrm_outcome receive_output(struct call *call) {
       continue;
     text_format(call->reply, "<rsp:Stream Name=\"%s\" CommandId=\"%s\"%s>", names[i], command->id,
                 is_last ? " End=\"true\"" : "");
-    base64_encode(output->bytes, count, call->reply);
+    tls_base64_encode(output->bytes, count, call->reply);
     text_add(call->reply, "</rsp:Stream>");
     winrm_process_consume(command->process, i, count);
     is_done = is_done && is_last;

@@ -1,5 +1,5 @@
 #include "sim/winrm/wsman_request.h"
-#include "sim/winrm/base64.h"
+#include "sim/winrm/tls_library.h"
 #include <expat.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -142,7 +142,7 @@ static void on_end(void *context, const char *name) {
     text_format(line, "%s%s", line->used > 0 && *value != '\0' ? " " : "", value);
   } else if (reader->use < WSMAN_FIELD_COUNT) {
     set_header(reader, reader->use, value);
-  } else if (reader->use == INPUT && !base64_decode(value, &request->input)) {
+  } else if (reader->use == INPUT && !tls_base64_decode(value, &request->input)) {
     fail(reader, "expected base64");
   } else if (reader->use == TIMEOUT && !read_duration(value, &request->timeout)) {
     fail(reader, "expected a duration such as PT60S");

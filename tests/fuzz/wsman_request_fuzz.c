@@ -1,6 +1,6 @@
 /* Any bytes as the body of a WinRM request: its limits hold, its input survives base64, and a fault
  * that quotes it is well-formed. */
-#include "sim/winrm/base64.h"
+#include "sim/winrm/tls_library.h"
 #include "sim/winrm/wsman_reply.h"
 #include <assert.h>
 #include <string.h>
@@ -13,8 +13,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size) {
   bool is_valid = wsman_request_read((const char *)bytes, size, &request);
   assert(!is_valid || request.envelope_limit >= WSMAN_ENVELOPE_MIN);
   assert(request.input.used <= size);
-  base64_encode(request.input.bytes, request.input.used, &encoded);
-  bool is_decoded = base64_decode(text_get(&encoded), &decoded);
+  tls_base64_encode(request.input.bytes, request.input.used, &encoded);
+  bool is_decoded = tls_base64_decode(text_get(&encoded), &decoded);
   assert(is_decoded && decoded.used == request.input.used);
   assert(memcmp(text_get(&decoded), text_get(&request.input), decoded.used) == 0);
   wsman_reply_fault(&reply, &request, WSMAN_MALFORMED,

@@ -218,7 +218,6 @@ class Requests(unittest.TestCase):
             ("expected a duration", envelope("Create", timeout="60")),
             ("at least 8192", envelope("Create").replace("153600", "100")),
             ("at most 512 bytes", envelope("Delete", shell="é" * 300)),
-            ("expected base64", envelope("Send", '<r:Stream Name="stdin">A===</r:Stream>')),
             ("expected the stream stdin", envelope("Send", '<r:Stream Name="other"/>')),
             ("too long", envelope("Command", f"<r:Command>{'a' * 200000}</r:Command>", shell.id)),
             ("shell was not found", envelope("Delete")),
@@ -233,6 +232,14 @@ class Requests(unittest.TestCase):
             self.assertEqual(status, 500, message)
             self.assertRegex(ElementTree.fromstring(text).findtext(".//{*}Text", ""), message)
         self.assertIn("WinRM protocol PSRP", tell("show gaps"))
+
+    def test_damaged_base64_is_not_accepted_in_part(self) -> None:
+        for text in ["A===", "QUJDA===", "QUJDQQ", "====", "QQ==QQ==", "QU*D", "QUJDé", "-", "QUJD-", "QQ==-", "QUJD-QUJD"]:
+            status, answer = post(envelope("Send", f'<r:Stream Name="stdin">{text}</r:Stream>'))
+            self.assertEqual((status, "expected base64" in answer), (500, True), text)
+        for ending in ["-", "-QUJD", "A==="]:
+            headers = HEADERS | {"Authorization": HEADERS["Authorization"] + ending}
+            self.assertEqual(post(envelope("Create"), headers)[0], 401, ending)
 
     def test_bodies_beyond_the_limit(self) -> None:
         self.assertEqual(post(envelope("Create").ljust(512000))[0], 200)
