@@ -3,6 +3,7 @@
 #ifdef WSFCSIM_WINRM
 #include "sim/remote/remote_host.h"
 #include "sim/text/json_writer.h"
+#include "tools/command/common/temporary_folder.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/serve/ready_file.h"
 #include "tools/command/serve/serve_address.h"
@@ -81,13 +82,13 @@ static void write_inventories(struct winrm_files *files, const char *password, s
 /* It is in the server's private folder, so that it goes with the server if the listener is killed.
  */
 static bool make_folder(struct winrm_files *files, const char *name) {
-  char error[REMOTE_ERROR_SIZE], pattern[PATH_SIZE];
+  char error[REMOTE_ERROR_SIZE], path[FILE_PATH_SIZE];
   struct remote_host host;
   if (!remote_host_find(name, &host, error))
     return false;
-  snprintf(pattern, sizeof pattern, "%.*s/wsfcsim-winrm-XXXXXX", session_parent_length(host.folder),
-           host.folder);
-  return mkdtemp(pattern) != NULL && file_resolve(pattern, files->folder) == 0;
+  host.folder[session_parent_length(host.folder)] = '\0';
+  return temporary_folder_make(host.folder, "wsfcsim-winrm", path) == 0 &&
+         file_resolve(path, files->folder) == 0;
 }
 
 int winrm_files_publish(struct winrm_files *files, const char *host,

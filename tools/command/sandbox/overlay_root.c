@@ -2,6 +2,7 @@
 
 #ifdef __linux__
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/common/temporary_folder.h"
 #include "tools/command/sandbox/confinement.h"
 #include <dirent.h>
 #include <errno.h>
@@ -120,10 +121,10 @@ static void remove_scaffold(const struct string_list *scaffold) {
 
 /* Descriptors name the layers, because a path may contain the separators of the options. */
 static bool mount_overlay(struct overlay_root *root, const char *path, const char *inner) {
-  char work[INNER_PATH_SIZE];
+  char work[FILE_PATH_SIZE];
   char options[160];
-  snprintf(work, sizeof work, "%s/work-XXXXXX", root->folder);
-  const char *const names[] = {path, inner, mkdtemp(work) != NULL ? work : ""};
+  bool has_work = temporary_folder_make(root->folder, "work", work) == 0;
+  const char *const names[] = {path, inner, has_work ? work : ""};
   int layers[3];
   for (size_t i = 0; i < 3; i++)
     layers[i] = open(names[i], O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);

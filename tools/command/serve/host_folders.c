@@ -2,6 +2,7 @@
 #include <stddef.h>
 
 #ifdef __linux__
+#include "tools/command/common/temporary_folder.h"
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -58,14 +59,15 @@ static void remove_level(int trash, const char *name, unsigned long *count) {
 
 /* Removes an entry of the folder `parent`. What cannot be removed yet stays in `parent`. */
 static void remove_tree(const char *parent, const char *name) {
-  char path[FILE_PATH_SIZE + 16], entry[32];
-  snprintf(path, sizeof path, "%s/trash-XXXXXX", parent);
+  char path[FILE_PATH_SIZE], entry[32];
   DIR *folder = open_folder(AT_FDCWD, parent);
   if (folder == NULL)
     return;
   bool is_gone =
       unlinkat(dirfd(folder), name, 0) == 0 || unlinkat(dirfd(folder), name, AT_REMOVEDIR) == 0;
-  DIR *trash = !is_gone && mkdtemp(path) != NULL ? open_folder(AT_FDCWD, path) : NULL;
+  DIR *trash = !is_gone && temporary_folder_make(parent, "trash", path) == 0
+                   ? open_folder(AT_FDCWD, path)
+                   : NULL;
   if (trash != NULL) {
     (void)allow_access(dirfd(folder), name);
     unsigned long count = renameat(dirfd(folder), name, dirfd(trash), "0") == 0;
@@ -80,13 +82,10 @@ static void remove_tree(const char *parent, const char *name) {
 }
 
 static bool make_parent(struct host_folders *folders) {
-  char temporary[FILE_PATH_SIZE], pattern[FILE_PATH_SIZE + 32];
-  size_t size = sizeof temporary;
-  if (uv_os_tmpdir(temporary, &size) != 0)
-    return false;
-  snprintf(pattern, sizeof pattern, "%s/wsfcsim-%s-XXXXXX", temporary,
+  char prefix[64], path[FILE_PATH_SIZE];
+  snprintf(prefix, sizeof prefix, "wsfcsim-%s",
            folders->purpose != NULL ? folders->purpose : "hosts");
-  return mkdtemp(pattern) != NULL && file_resolve(pattern, folders->parent) == 0;
+  return temporary_folder_make(NULL, prefix, path) == 0 && file_resolve(path, folders->parent) == 0;
 }
 
 const char *host_folders_get(struct host_folders *folders) {

@@ -1,6 +1,7 @@
 #include "tools/command/serve/listeners.h"
 #include "sim/remote/remote_socket.h"
 #include "sim/server/server_link.h"
+#include "tools/command/common/temporary_folder.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -129,19 +130,14 @@ static bool report(int result, const char *name, char error[LISTENER_ERROR_SIZE]
 }
 
 static int make_folder(struct listeners *listeners) {
-  char pattern[LISTENER_NAME_SIZE] = "";
-  size_t size = sizeof pattern;
-  uv_fs_t request;
-  if (uv_os_tmpdir(pattern, &size) != 0 || pattern[0] != '/' ||
-      size + sizeof "/wsfcsim-XXXXXX/socket" > SOCKET_PATH_MAX)
-    size = (size_t)snprintf(pattern, sizeof pattern, "/tmp");
-  snprintf(pattern + size, sizeof pattern - size, "/wsfcsim-XXXXXX");
-  int result = uv_fs_mkdtemp(NULL, &request, pattern, NULL);
-  snprintf(listeners->path, sizeof listeners->path, "%.200s/socket",
-           result == 0 ? request.path : pattern);
+  char parent[LISTENER_NAME_SIZE], folder[FILE_PATH_SIZE];
+  size_t size = sizeof parent;
+  bool fits = uv_os_tmpdir(parent, &size) == 0 && parent[0] == '/' &&
+              size + sizeof "/wsfcsim-XXXXXX/socket" <= SOCKET_PATH_MAX;
+  int result = temporary_folder_make(fits ? parent : "/tmp", "wsfcsim", folder);
+  snprintf(listeners->path, sizeof listeners->path, "%.200s/socket", folder);
   if (result == 0)
-    snprintf(listeners->folder, sizeof listeners->folder, "%s", request.path);
-  uv_fs_req_cleanup(&request);
+    snprintf(listeners->folder, sizeof listeners->folder, "%s", folder);
   return result;
 }
 

@@ -8,6 +8,7 @@
 #include "sim/whatif/summary.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/output_folder.h"
+#include "tools/command/common/temporary_folder.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/question_report.h"
 #include "tools/command/whatif/study_page.h"
@@ -282,23 +283,8 @@ int study_folder_write_study(const char *path, const struct findings *findings) 
   return ok ? EXIT_AS_EXPECTED : complain("whatif: %s", error);
 }
 
-int study_folder_try_temporary(char *path) {
-  char folder[STUDY_PATH_ROOM - 32] = "";
-  size_t size = sizeof folder;
-  uv_fs_t request;
-  int error = uv_os_tmpdir(folder, &size);
-  snprintf(path, STUDY_PATH_ROOM, "%s/wsfcsim-XXXXXX", folder);
-  if (error != 0)
-    return error;
-  error = uv_fs_mkdtemp(NULL, &request, path, NULL);
-  if (error == 0)
-    snprintf(path, STUDY_PATH_ROOM, "%s", request.path);
-  uv_fs_req_cleanup(&request);
-  return error;
-}
-
 int study_folder_make_temporary(char *path) {
-  int error = study_folder_try_temporary(path);
+  int error = temporary_folder_make(NULL, "wsfcsim", path);
   return error == 0 ? EXIT_AS_EXPECTED
                     : complain("whatif: %s: cannot be created: %s", path, uv_strerror(error));
 }

@@ -26,8 +26,6 @@ int study_folder_write_study(const char *path, const struct findings *findings);
 /* Creates a temporary folder.  `path` is a buffer of STUDY_PATH_ROOM bytes. */
 int study_folder_make_temporary(char *path);
 
-/* The same without a message.  Returns 0 or an error of libuv. */
-int study_folder_try_temporary(char *path);
 void study_folder_remove_part(const char *folder);
 void study_folder_remove(const char *folder);
 

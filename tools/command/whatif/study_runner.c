@@ -3,6 +3,7 @@
 #include "sim/scenario/language/other_release.h"
 #include "sim/whatif/shard.h"
 #include "tools/command/common/options.h"
+#include "tools/command/common/temporary_folder.h"
 #include "tools/command/subcommands.h"
 #include "tools/command/whatif/study_folder.h"
 #include "tools/command/whatif/study_jobs.h"
@@ -106,7 +107,8 @@ static int run_trials(const struct study_order *order, const struct study *study
   size_t jobs = jobs_worth(order, study, trials->count);
   char folder[STUDY_PATH_ROOM];
   *run = (struct run){0};
-  if (jobs <= 1 || study_progress_is_stopped(NULL) || study_folder_try_temporary(folder) != 0)
+  if (jobs <= 1 || study_progress_is_stopped(NULL) ||
+      temporary_folder_make(NULL, "wsfcsim", folder) != 0)
     return run_here(order, study, trials, line, run);
   int end = run_parts(order, trials, folder, jobs, line, run);
   run->findings.study = run->findings.asked.study = study; /* the copy's folder is gone */
@@ -234,7 +236,7 @@ bool study_runner_share(const void *runner, struct findings *findings,
   struct run run = {0};
   char folder[STUDY_PATH_ROOM];
   if (jobs_worth(runner, study, trials->count) <= 1 || study_progress_is_stopped(NULL) ||
-      study_folder_try_temporary(folder) != 0)
+      temporary_folder_make(NULL, "wsfcsim", folder) != 0)
     return findings_run(findings, trials, progress, error, room);
   bool ok = run_copy(runner, findings, trials, folder, progress->context, &run) == EXIT_AS_EXPECTED;
   if (ok) {
