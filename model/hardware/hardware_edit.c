@@ -305,6 +305,19 @@ static void write_entry(struct cluster *cluster, const struct entry *entry,
     hardware_set(cluster, owner, entry->item, value, effects);
 }
 
+/* Whether the edit can change where a VM has files.  Call this before the edit is applied. */
+static bool edits_vm_files(const struct cluster *cluster, const struct event *event) {
+  size_t at = 0;
+  for (struct entry entry; next_entry(event, &at, &entry);) {
+    enum hardware_item kind = entry.item == HW_NOTHING ? hardware_kind(cluster, entry.owner)
+                                                       : item_definition(entry.item)->owner;
+    if (kind == HW_DRIVE || kind == HW_DISK_FILE || kind == HW_CHECKPOINT ||
+        entry.item == HW_VM_VOLUME)
+      return true;
+  }
+  return false;
+}
+
 bool hardware_edit_apply(struct cluster *cluster, const struct event *event,
                          struct effects *effects) {
   struct added_devices added = {.count = 0};
@@ -313,7 +326,8 @@ bool hardware_edit_apply(struct cluster *cluster, const struct event *event,
   if (status != WIN32_SUCCESS)
     return effects_refuse(effects, status);
   struct member_set disks = {{0}};
-  if (event->kind == EVENT_EDIT_VM_HARDWARE)
+  bool updates_role = event->kind == EVENT_EDIT_VM_HARDWARE && edits_vm_files(cluster, event);
+  if (updates_role)
     disks = vm_disks_in_role(cluster, event->subject);
   for (size_t at = 0; next_entry(event, &at, &entry);)
     if (entry.item != HW_NOTHING)
@@ -324,7 +338,8 @@ bool hardware_edit_apply(struct cluster *cluster, const struct event *event,
   if (event->kind == EVENT_EDIT_VM_HARDWARE) {
     vm_memory_follow(cluster, event->subject, effects);
     vm_storage_follow(cluster, event->subject, effects);
-    vm_disks_follow(cluster, event->subject, disks, effects);
+    if (updates_role)
+      vm_disks_follow(cluster, event->subject, disks, effects);
     disk_growth_follow(cluster, event->subject, effects);
     guest_heartbeat_look_again(cluster, event->subject, effects);
     protected_network_look_soon(cluster, event->subject, effects);
