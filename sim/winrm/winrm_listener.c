@@ -2,6 +2,7 @@
  * connection, and is tried again whenever a process changes, and at every tick. */
 #include "sim/winrm/winrm_listener.h"
 #include "sim/http/http_library.h"
+#include "sim/text/characters.h"
 #include "sim/winrm/winrm_shells.h"
 #include "sim/winrm/wsman_reply.h"
 #include <poll.h>
@@ -87,7 +88,7 @@ static const char *header(const struct exchange *exchange, const char *name) {
 }
 
 static bool begins_with(const char *value, const char *prefix) {
-  return value != NULL && strncasecmp(value, prefix, strlen(prefix)) == 0;
+  return value != NULL && utf8_after_prefix(value, prefix, false) != NULL;
 }
 
 static struct refusal check_head(const struct exchange *exchange, const char *method,
