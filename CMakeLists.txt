@@ -45,6 +45,7 @@ else()
   endif()
   pkg_check_modules(SQLITE3 REQUIRED IMPORTED_TARGET sqlite3)
   pkg_check_modules(LIBUV REQUIRED IMPORTED_TARGET libuv)
+  pkg_check_modules(PCRE2 REQUIRED IMPORTED_TARGET libpcre2-8)
   pkg_check_modules(LIBEDIT REQUIRED IMPORTED_TARGET libedit>=3.1) # Apple's 3.0 has no el_cursor()
   # What the program can do without is looked for again when it has been installed.
   foreach(prefix /usr ${homebrew})
@@ -94,7 +95,7 @@ target_sources(wsfcsim-scenario PRIVATE ${catalog_tables})
 file(GLOB text_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/text/*.c)
 target_sources(wsfcsim-scenario PRIVATE ${text_sources})
 set_source_files_properties(${text_sources} PROPERTIES COMPILE_DEFINITIONS _GNU_SOURCE) # for uv.h
-target_link_libraries(wsfcsim-scenario PRIVATE PkgConfig::LIBUV $<$<PLATFORM_ID:Darwin>:iconv>)
+target_link_libraries(wsfcsim-scenario PRIVATE PkgConfig::LIBUV PkgConfig::PCRE2 $<$<PLATFORM_ID:Darwin>:iconv>)
 set_property(SOURCE sim/scenario/language/program_version.c APPEND PROPERTY COMPILE_DEFINITIONS
   WSFCSIM_VERSION="${PROJECT_VERSION}" WSFCSIM_RELEASE="${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}")
 

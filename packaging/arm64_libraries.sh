@@ -1,11 +1,12 @@
 #!/bin/sh
-# What wsfcsim needs of an arm64 Debian to be built for it: libc, libuv, SQLite and libedit, unpacked
+# What wsfcsim needs of an arm64 Debian to be built for it: libc, libuv, SQLite, PCRE2 and libedit, unpacked
 # in WHERE, which the cross-compiler and qemu take for the root of that system.  This machine's own
 # packages and architectures stay as they are.
 # Usage: arm64_libraries.sh WHERE.  77: the packages cannot be fetched.
 set -eu
 where=$1
-[ ! -e "$where/complete" ] || exit 0
+wanted='libuv1-dev libsqlite3-dev libpcre2-dev libedit-dev'
+! grep -qsxF "$wanted" "$where/complete" || exit 0
 # shellcheck source=tools/build/cache.sh
 . "$(dirname "$0")/../tools/build/cache.sh"
 mkdir -p "$where/apt/lists/partial" "$where/apt/cache/archives/partial"
@@ -17,7 +18,8 @@ arm64_apt() {
     -o Dir::State::Lists="$apt/lists" -o Dir::State::status="$apt/status" -o Dir::Cache="$apt/cache" "$@"
 }
 arm64_apt update || exit 77
-set -- install --download-only --no-install-recommends -y libuv1-dev libsqlite3-dev libedit-dev
+# shellcheck disable=SC2086 # a list of words
+set -- install --download-only --no-install-recommends -y $wanted
 rm -f "$apt"/cache/archives/*.deb
 packages=$(arm64_apt "$@" --print-uris) || exit 77 # their versions and checksums
 key=$(echo "$packages" | cache_key)
@@ -28,4 +30,4 @@ fi
 for package in "$apt"/cache/archives/*.deb; do
   dpkg -x "$package" "$where"
 done
-: >"$where/complete"
+echo "$wanted" >"$where/complete"

@@ -52,6 +52,10 @@ file(CREATE_LINK ${docs_from_data} ${PROJECT_BINARY_DIR}/data_links/docs SYMBOLI
 install(DIRECTORY ${PROJECT_BINARY_DIR}/data_links/ DESTINATION ${CMAKE_INSTALL_DATADIR}/wsfcsim COMPONENT wsfcsim)
 
 # --- libraries and headers, for programs that use the model or the simulated cluster ---
+if(APPLE) # elsewhere, the C library has iconv()
+  set(pc_iconv " -liconv")
+endif()
+
 # Writes NAME.pc twice: for the build folder itself, and for an installation, which may be moved.
 function(wsfcsim_pkg_config name)
   set(pc_prefix ${PROJECT_BINARY_DIR})
@@ -198,7 +202,7 @@ cluster database is a SQLite file. Training labs run in the terminal, or
 in a browser from a single HTML file.")
 set(CPACK_DEBIAN_WSFCSIM-DEV_PACKAGE_NAME wsfcsim-dev)
 set(CPACK_DEBIAN_WSFCSIM-DEV_PACKAGE_SECTION libdevel)
-set(CPACK_DEBIAN_WSFCSIM-DEV_PACKAGE_DEPENDS "wsfcsim (= ${PROJECT_VERSION}), libsqlite3-dev, libuv1-dev")
+set(CPACK_DEBIAN_WSFCSIM-DEV_PACKAGE_DEPENDS "wsfcsim (= ${PROJECT_VERSION}), libpcre2-dev, libsqlite3-dev, libuv1-dev")
 set(CPACK_DEBIAN_WSFCSIM-DEV_DESCRIPTION "This package contains the reference model and the simulated cluster as static
 libraries, with headers, a CMake package and a pkg-config file.")
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_NAME wsfcsim-powershell)

@@ -48,6 +48,13 @@ fetch_of_release() {
   return 1
 }
 
+# Both callers build PCRE2 alike, each with its own with_cmake.
+build_pcre2() {
+  with_cmake . pcre2-8-static -DPCRE2_BUILD_PCRE2GREP=OFF -DPCRE2_BUILD_TESTS=OFF
+  cp out/libpcre2-8.a "$where/lib/"
+  cp "$(find out -name pcre2.h)" "$where/include/" # its folder depends on the version
+}
+
 # Prints what the libraries depend on.  A .dsc file has the checksums of its sources.
 list_inputs() {
   cat ./*.dsc

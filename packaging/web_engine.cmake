@@ -22,6 +22,9 @@ list(FILTER sources EXCLUDE REGEX "/sim/text/(file_identity|numbered_backup|outp
 list(FILTER sources EXCLUDE REGEX "/sim/browser/wasm/exports\\.c$")
 include(tools/build/catalog_tables.cmake)
 add_library(simulator OBJECT ${sources} ${catalog_tables} sim/backends/sim_backend.c)
+set(pcre2 ${PROJECT_SOURCE_DIR}/build/web-pcre2) # tools/build_web builds it first
+target_include_directories(simulator SYSTEM PRIVATE ${pcre2}/include)
+target_link_libraries(simulator PUBLIC ${pcre2}/lib/libpcre2-8.a)
 
 wsfcsim_sources(sources sim/console sim/dashboard sim/labs sim/browser)
 list(FILTER sources EXCLUDE REGEX "/sim/browser/(wasm|planner)/")

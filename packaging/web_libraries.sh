@@ -1,12 +1,13 @@
 #!/bin/sh
-# Builds the libraries of the planner page as WebAssembly, from Debian's source packages: headers, libraries and
+# Builds the libraries of the web pages as WebAssembly, from Debian's source packages: headers, libraries and
 # licences in WHERE.  Each library is built once; its package is fetched when it is not in WHERE/source.
-# Usage: web_libraries.sh WHERE.  77: the packages cannot be fetched.
+# Usage: web_libraries.sh WHERE PACKAGE...  77: the packages cannot be fetched.
 set -eu
 packaging=$(cd "$(dirname "$0")" && pwd)
 # shellcheck source=packaging/source_packages.sh
 . "$packaging/source_packages.sh"
 enter_libraries "$1"
+shift
 
 # with_cmake FOLDER TARGET [OPTION...]: builds into the folder "out".
 with_cmake() {
@@ -61,4 +62,4 @@ build_expat() {
   cp expat/lib/expat.h expat/lib/expat_external.h "$where/include/"
 }
 
-build_packages libcsv jansson zlib libzip expat
+build_packages "$@"

@@ -79,4 +79,4 @@ build_expat() {
   cp expat/lib/expat.h expat/lib/expat_external.h "$where/include/"
 }
 
-build_packages sqlite3 libuv1 libcsv libmicrohttpd jansson libzip expat
+build_packages sqlite3 libuv1 libcsv libmicrohttpd jansson libzip expat pcre2

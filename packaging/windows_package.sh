@@ -6,7 +6,7 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 . "$root/tools/build/prerequisites.sh"
 need mingw || exit 2
 libraries=$root/build/windows-libraries
-[ -e "$libraries/licenses/expat.txt" ] || say 'building the libraries for Windows; this takes some minutes...'
+[ -e "$libraries/licenses/pcre2.txt" ] || say 'building the libraries for Windows; this takes some minutes...'
 sh "$root/packaging/windows_libraries.sh" "$libraries"
 build mingw || exit 2
 "$root/tools/build_web" --labs

@@ -1,6 +1,6 @@
 // Bundles the page's sources, and writes the pages that wsfcsim completes and hands out
 // (tools/command/common/web_page.c). tools/build_web runs it.
-// Usage: node bundle.mjs PACKAGES OUT [--no-engine | --planner LIBRARIES]
+// Usage: node bundle.mjs PACKAGES OUT (--no-engine | --labs | --planner) LIBRARIES PCRE2
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -8,13 +8,15 @@ import { basename, join, resolve } from 'node:path';
 import process from 'node:process';
 
 const here = import.meta.dirname;
-const [packages = '', out = '', option, libraries = ''] = process.argv.slice(2);
+const [packages = '', out = '', option, libraries = '', pcre2 = ''] = process.argv.slice(2);
 const require = createRequire(join(packages, 'package.json'));
 /** @type {typeof import('esbuild')} */
 const esbuild = require('esbuild');
 
 /** @param {string[]} path */
 const read = (...path) => readFileSync(resolve(here, ...path), 'utf8');
+
+const engineNotices = () => [read('engine-notices.txt'), `PCRE2\n\n${read(pcre2, 'licenses', 'pcre2.txt')}`];
 
 /**
  * Another process may read the file at any time, so it is replaced in one step.
@@ -139,7 +141,7 @@ async function writeLabPages() {
         title: 'wsfcsim labs',
         scripts: ["'wasm-unsafe-eval'"],
         allowed: 'worker-src blob:',
-        notices: [...packageNotices([...page.inputs, ...worker.inputs]), read('engine-notices.txt')],
+        notices: [...packageNotices([...page.inputs, ...worker.inputs]), ...engineNotices()],
         data: [
           dataElement('engine', readFileSync(join(out, 'engine.wasm'))),
           dataElement('worker', Buffer.from(worker.script)),
@@ -165,7 +167,7 @@ async function writePlannerPage() {
   const licences = ['libcsv', 'jansson', 'expat', 'zlib', 'libzip'].map(
     (name) => `${name}\n\n${read(libraries, 'licenses', `${name}.txt`)}`,
   );
-  const notices = [...packageNotices(page.inputs), read('engine-notices.txt'), ...licences];
+  const notices = [...packageNotices(page.inputs), ...engineNotices(), ...licences];
   write(
     'planner.html',
     html(page, {

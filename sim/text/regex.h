@@ -1,8 +1,7 @@
 #ifndef SIM_TEXT_REGEX_H
 #define SIM_TEXT_REGEX_H
-/* The common part of .NET's regular expressions.  It has classes, \d \w
- * \s \b, anchors, alternatives, greedy and lazy repetition, and numbered and named groups.
- * Lookarounds and backreferences are refused, so the work is at most pattern times text. */
+/* .NET's regular expressions, on PCRE2.  Syntax that PCRE2 would misread is refused.  The steps and
+ * the memory of a search are limited. */
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -13,7 +12,7 @@ enum regex_syntax { REGEX_EXPRESSION, REGEX_LITERAL };
 struct regex;
 
 struct regex_problem {
-  const char *clause;  /* such as "a ) is missing"; NULL if memory ran out */
+  char clause[120];    /* such as "missing closing parenthesis"; empty if memory ran out */
   bool is_unsupported; /* .NET might accept the pattern */
 };
 
@@ -32,9 +31,14 @@ struct regex_match {
   const char *start[REGEX_GROUPS_MAX], *end[REGEX_GROUPS_MAX]; /* NULL: it took no part */
 };
 
-enum regex_result { REGEX_NO_MATCH, REGEX_MATCH, REGEX_TOO_LARGE /* for the time or the memory */ };
+enum regex_result {
+  REGEX_NO_MATCH,
+  REGEX_MATCH,
+  REGEX_TOO_LARGE, /* for the time or the memory */
+  REGEX_NOT_UTF8
+};
 
-/* Finds the first match in a UTF-8 text. */
+/* Finds the first match in a text. */
 enum regex_result regex_find(struct regex *regex, const char *text, struct regex_match *match);
 
 /* Replaces `match`, which the last call found, with the next one in the same text. */

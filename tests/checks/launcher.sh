@@ -58,7 +58,7 @@ END
 on_macos() { TMPDIR=$work SUDO=asks bash launcher eval ". mac/functions; $1"; }
 expect 2 'install Homebrew' on_macos 'unset -f brew; need run'
 expect 2 'could not be installed' on_macos 'BROKEN=ninja need run'
-expect 0 '^installing ninja pkg-config flock sqlite libedit \.' on_macos 'BROKEN=libzip need run'
+expect 0 '^installing ninja pkg-config flock sqlite pcre2 libedit \.' on_macos 'BROKEN=libzip need run'
 expect 0 '^installing criterion \.\.\. installing libzip \.\.\.$' echo "$(on_macos 'need test' 2>&1 | xargs)"
 expect 0 '^$' echo "$(on_macos 'need test; install_optional' 2>&1)"
 

@@ -180,9 +180,9 @@ Test(language, ends_the_text_at_what_only_running_shows) {
        "error 1:9: The console does not support the format 'C' for a value of the type Int32.\n"},
       {"'a b'.Split(' ', 2); 2",
        "error 1:7: The console does not support the method Split with 2 arguments.\n"},
-      {"try { 'a' -match 'a(?!b)' } catch { 1 }; 2",
-       "error 1:11: The pattern 'a(?!b)' is not supported: of the groups that begin with (?, the "
-       "console knows only (?: and (?<name>.\n"},
+      {"try { 'a' -match '(?(b)a)' } catch { 1 }; 2",
+       "error 1:11: The pattern '(?(b)a)' is not supported: the console would misread what begins "
+       "with (?.\n"},
       {"try { 'ab'.Remove(1) } catch { 1 }; 2",
        "error 1:12: The console does not support the method Remove of the type String.\n"},
       {"try { throw 'a' } catch { $_.CategoryInfo }; 2",

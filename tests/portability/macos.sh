@@ -44,7 +44,7 @@ is_macos() { true; }
 
 # The optional libraries were found, and Homebrew's SQLite instead of Apple's.
 llvm-objdump --macho --dylibs-used "$built/wsfcsim" >libraries
-for library in opt/libedit opt/sqlite opt/libcsv opt/jansson libexpat; do
+for library in opt/libedit opt/sqlite opt/pcre2 opt/libcsv opt/jansson libexpat; do
   grep -q "/$library" libraries || { cat libraries; echo "wsfcsim is not linked with $library"; exit 1; }
 done
 for text in libclusapi.dylib WSFCSIM_PROGRAM; do

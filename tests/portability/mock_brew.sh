@@ -39,6 +39,7 @@ install_formula() {
   libmicrohttpd) stub "$keg" libmicrohttpd 1.0 microhttpd microhttpd.h ;;
   libuv) stub "$keg" libuv 1.44 uv uv.h uv ;;
   libzip) stub "$keg" libzip 1.7 zip zip.h zipconf.h ;;
+  pcre2) stub "$keg" libpcre2-8 10.42 pcre2-8 pcre2.h ;;
   sqlite) stub "$keg" sqlite3 3.40 sqlite3 sqlite3.h ;;
   *) echo "there is no formula $1" && exit 1 ;;
   esac
@@ -53,6 +54,8 @@ sdk) # what macOS has by itself
   stub "$MOCK_MAC/sdk/usr" expat 2.5 expat expat.h expat_external.h
   stub "$MOCK_MAC/sdk/usr" sqlite3 3.40 sqlite3 sqlite3.h
   stub "$MOCK_MAC/sdk/usr" libedit 3.0 edit histedit.h
+  printf '%s\n' '--- !tapi-tbd' 'tbd-version: 4' 'targets: [arm64-macos]' 'install-name: /usr/lib/libiconv.2.dylib' \
+    'exports: [{targets: [arm64-macos], symbols: [_iconv, _iconv_open, _iconv_close]}]' ... >"$MOCK_MAC/sdk/usr/lib/libiconv.tbd"
   sed -i 's/el_cursor/el_absent/' "$MOCK_MAC/sdk/usr/include/histedit.h" "$MOCK_MAC/sdk/usr/lib/libedit.tbd"
   ;;
 *) exit 2 ;;

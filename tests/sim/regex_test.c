@@ -14,8 +14,8 @@ static void describe(const char *pattern, enum regex_syntax syntax, const char *
     text_format(out, "%s%s", problem.is_unsupported ? "unsupported: " : "", problem.clause);
     return;
   }
-  for (enum regex_result result = regex_find(regex, text, &match); result == REGEX_MATCH;
-       result = regex_find_next(regex, &match)) {
+  enum regex_result result = regex_find(regex, text, &match);
+  for (; result == REGEX_MATCH; result = regex_find_next(regex, &match)) {
     for (size_t i = 0; i < regex_group_count(regex); i++) {
       text_format(out, "%c%s", i == 0 ? '[' : ',', regex_group_name(regex, i));
       if (match.start[i] != NULL)
@@ -23,6 +23,8 @@ static void describe(const char *pattern, enum regex_syntax syntax, const char *
     }
     text_add(out, "]");
   }
+  if (result != REGEX_NO_MATCH)
+    text_add(out, result == REGEX_TOO_LARGE ? "too large" : "not UTF-8");
   regex_free(regex);
 }
 
@@ -41,20 +43,27 @@ Test(regex, finds_matches_and_groups_or_names_the_problem) {
       {REGEX_EXPRESSION, "[^\\s,a-c]+", "ab,de f", "[de][f]"},
       {REGEX_EXPRESSION, "\\bÄ\\w", "bäx äb", "[äb]"},
       {REGEX_EXPRESSION, "(a*)*b", "aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa", ""},
-      {REGEX_EXPRESSION, "(a", "", "a ) is missing"},
-      {REGEX_EXPRESSION, "a)", "", "a ) has no ("},
-      {REGEX_EXPRESSION, "[a", "", "a ] is missing"},
-      {REGEX_EXPRESSION, "a{9999}", "", "unsupported: it is too long for the console"},
-      {REGEX_EXPRESSION, "*a", "",
-       "a *, + or ? has nothing to repeat; write .* for any characters"},
-      {REGEX_EXPRESSION, "(?=a)", "",
-       "unsupported: of the groups that begin with (?, the console knows only (?: and (?<name>"},
-      {REGEX_EXPRESSION, "(a)\\1", "",
-       "unsupported: the console knows no such escape sequence; write \\\\ for a backslash"},
+      {REGEX_EXPRESSION, "(a", "", "missing closing parenthesis"},
+      {REGEX_EXPRESSION, "a)", "", "unmatched closing parenthesis"},
+      {REGEX_EXPRESSION, "[a", "", "missing terminating ] for character class"},
+      {REGEX_EXPRESSION, "a{99999}", "", "unsupported: number too big in {} quantifier"},
+      {REGEX_EXPRESSION, "*a", "", "quantifier does not follow a repeatable item"},
+      {REGEX_EXPRESSION, "(?<=a)b(?!c)", "abc aB", "[B]"},
+      {REGEX_EXPRESSION, "(.)(.)\\2\\1", "abab abba", "[abba,a,b]"},
+      {REGEX_EXPRESSION, "(?<n>.)(.)\\1", "",
+       "unsupported: beside a named group, the console needs \\k<name> and not \\1"},
+      {REGEX_EXPRESSION, "(?nx) (a) # [c\n(?<n>\\w)", "ab", "[ab,nb]"},
+      {REGEX_EXPRESSION, "\\w+", "m² e\u0301", "[m][e\u0301]"},
+      {REGEX_EXPRESSION, "[\\w-.]+", "hv-1.lab/x", "[hv-1.lab][x]"},
+      {REGEX_EXPRESSION, "\\p{Lu}+", "Ab1", "[Ab]"},
+      {REGEX_EXPRESSION, "", "ä€", "[][][]"},
+      {REGEX_EXPRESSION, "a", "a\xE4z", "not UTF-8"},
+      {REGEX_EXPRESSION, "C:\\ClusterStorage", "",
+       "there is no escape \\C; write \\\\ for a backslash"},
+      {REGEX_EXPRESSION, "C:\\users", "", "there is no escape \\u; write \\\\ for a backslash"},
       {REGEX_EXPRESSION, "[a-z-[b]]", "",
-       "unsupported: the console cannot subtract a class from another"},
-      {REGEX_EXPRESSION, "(?<n>a)(?<n>b)", "",
-       "unsupported: the console needs a different name for each group"},
+       "unsupported: the console would misread what begins with -["},
+      {REGEX_EXPRESSION, "a++", "", "unsupported: the console would misread what begins with ++"},
       {REGEX_EXPRESSION, "()()()()()()()()()()()()()()()()()()()()()()()()", "",
        "unsupported: it has too many groups for the console"},
       {REGEX_LITERAL, "a.(", "abc A.(", "[A.(]"},
@@ -64,6 +73,22 @@ Test(regex, finds_matches_and_groups_or_names_the_problem) {
     describe(rows[i].pattern, rows[i].syntax, rows[i].text, &found);
     cr_expect_str_eq(text_get(&found), rows[i].expected, "%s: %s", rows[i].pattern,
                      text_get(&found));
+    text_free(&found);
+  }
+}
+
+Test(regex, limits_its_steps_and_its_memory) {
+  static const struct {
+    const char *pattern;
+    size_t length;
+  } rows[] = {{"a{9000}(a|a)+!a", 9100}, {"^(a|b)*!", 1000000}};
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    struct text text = {0}, found = {0};
+    text_pad(&text, 'a', rows[i].length);
+    text_add(&text, "!?a");
+    describe(rows[i].pattern, REGEX_EXPRESSION, text_get(&text), &found);
+    cr_expect_str_eq(text_get(&found), "too large", "%s", rows[i].pattern);
+    text_free(&text);
     text_free(&found);
   }
 }

@@ -28,7 +28,7 @@ as_on_linux() {
 expect 0 '' ls Export-WsfcsimInventory.ps1 README.md CHANGELOG.md LICENSE docs/planning/collector.md studies/sixteen-hosts.scn \
   licenses/libcsv-source/libcsv.c licenses/libmicrohttpd-source/*.orig.tar.* \
   licenses/libcsv-source/windows_libraries.sh licenses/libmicrohttpd-source/windows_libraries.sh \
-  licenses/libuv1.txt licenses/jansson.txt licenses/zlib.txt licenses/vega.txt
+  licenses/libuv1.txt licenses/pcre2.txt licenses/jansson.txt licenses/zlib.txt licenses/vega.txt
 expect 0 ' 0 dead' sh "$root/tests/package/installed_links.sh" .
 
 # The first scenario of the README.

@@ -1,5 +1,5 @@
 # Installs what a ring needs; sourced by the launchers.
-#   need run | web | planner | site | package | test | lint | full | release | mingw | windows | instructions | peer | tasks
+#   need run | web | site | package | test | lint | full | release | mingw | windows | instructions | peer | tasks
 # Debian and Ubuntu: as root, or through sudo.  macOS: with Homebrew.  Elsewhere it says what is missing.
 
 say() { printf '%s\n' "$*" >&2; }
@@ -49,6 +49,7 @@ missing() {
   command -v flock >/dev/null 2>&1 || printf 'util-linux '
   [ -e /usr/include/uv.h ] || pkg-config --exists libuv 2>/dev/null || printf 'libuv1-dev '
   [ -e /usr/include/sqlite3.h ] || pkg-config --exists sqlite3 2>/dev/null || printf 'libsqlite3-dev '
+  [ -e /usr/include/pcre2.h ] || pkg-config --exists libpcre2-8 2>/dev/null || printf 'libpcre2-dev '
   [ -e /usr/include/histedit.h ] || pkg-config --exists libedit 2>/dev/null || printf 'libedit-dev '
   command -v sqlite3 >/dev/null 2>&1 || printf 'sqlite3 '
   if [ "$1" = windows ]; then
@@ -74,19 +75,17 @@ missing() {
     [ -e /usr/lib/python3/dist-packages/pymdownx ] || printf 'python3-pymdownx '
     return
   fi
-  if [ "$1" = planner ] || { [ "$1" = full ] && can_install; }; then
+  [ "$1" != web ] || command -v dpkg-source >/dev/null 2>&1 || printf 'dpkg-dev '
+  if [ "$1" = web ] || { [ "$1" = full ] && can_install; }; then
     command -v llvm-ar >/dev/null 2>&1 || printf 'llvm '
     command -v patch >/dev/null 2>&1 || printf 'patch '
-  fi
-  [ "$1" != planner ] || command -v dpkg-source >/dev/null 2>&1 || printf 'dpkg-dev '
-  if [ "$1" = web ] || [ "$1" = planner ] || { [ "$1" = full ] && can_install; }; then
     command -v clang >/dev/null 2>&1 || printf 'clang '
     command -v wasm-ld >/dev/null 2>&1 || printf 'lld '
     [ -e /usr/lib/wasm32-wasi/libc.a ] || printf 'wasi-libc '
     [ -e "$(clang --target=wasm32-wasi -print-libgcc-file-name 2>/dev/null)" ] ||
       printf 'libclang-rt-%sdev-wasm32 ' "$(clang_infix)"
   fi
-  case $1 in web | planner) return ;; esac
+  [ "$1" != web ] || return 0
   if [ "$1" = peer ]; then
     command -v c++ >/dev/null 2>&1 || printf 'g++ '
     [ -e /usr/include/simgrid/s4u.hpp ] || printf 'libsimgrid-dev '
@@ -230,7 +229,7 @@ brew_install() {
 
 # need_from_homebrew RING.  The compiler, sqlite3, xmllint and expat come with macOS, or with Homebrew itself.
 need_from_homebrew() {
-  brew_install cmake ninja pkg-config flock libuv sqlite libedit || return
+  brew_install cmake ninja pkg-config flock libuv sqlite pcre2 libedit || return
   [ "$1" != test ] || brew_install criterion || return
   [ -e "$root/build" ] || brew_install libcsv jansson libmicrohttpd libzip ||
     say 'These packages are optional, so wsfcsim is built without them.'
@@ -246,7 +245,7 @@ need() {
   if is_macos || ! command -v apt-get >/dev/null 2>&1; then
     say "These are missing, by their Debian names: $packages"
     if command -v dnf >/dev/null 2>&1; then
-      say "On Fedora: dnf install gcc gcc-c++ cmake ninja-build pkgconf libuv-devel sqlite-devel \
+      say "On Fedora: dnf install gcc gcc-c++ cmake ninja-build pkgconf libuv-devel sqlite-devel pcre2-devel \
 libedit-devel libcsv-devel jansson-devel libmicrohttpd-devel gnutls-devel libzip-devel expat-devel libfaketime sqlite clang (Criterion is not packaged there; build it from its source)"
     elif is_macos && ! command -v brew >/dev/null 2>&1; then
       say 'On macOS: install Homebrew (https://brew.sh), add it to PATH, and run this command again.'

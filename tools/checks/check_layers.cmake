@@ -47,7 +47,7 @@ set(rows
   "model/control@${control}@${freestanding}"
   "model/reports@${reports}@${freestanding}"
   "model@${model}@${freestanding}"
-  "sim/text@${state},sim/text@${libc}@(uv|iconv)\\.h"
+  "sim/text@${state},sim/text@${libc}@(uv|iconv|pcre2)\\.h"
   "sim/engine@${model},sim/engine@${freestanding}@(stdatomic|stdlib)\\.h|sys/mman\\.h"
   "sim/store@${model},sim/engine,sim/store@${libc}@sqlite3\\.h@(dirent|fcntl|pthread|sys/stat|unistd)\\.h"
   "sim/pace@${model},sim/engine,sim/pace@${libc}@uv\\.h"
@@ -113,6 +113,7 @@ set(door_sys/mman.h "(sim/engine/sparse_memory|tools/command/rehearse/rehearsal_
 set(door_sys/event.h "sim/library/notify_events\\.c")
 set(door_pthread.h "(sim/(remote/process_forks|store/store_hold)\\.c|sim/remote/calling_thread\\.h|sim/win32/(system_threads\\.c|synchapi\\.h))")
 set(door_microhttpd.h "sim/http/http_library\\.h")
+set(door_pcre2.h "sim/text/regex\\.c")
 set(door_csv.h "sim/tables/sheet\\.c")
 set(door_zip.h "sim/tables/xlsx/zip_library\\.h")
 set(door_expat.h "sim/(tables/xlsx/xml_package|winrm/wsman_request)\\.c")

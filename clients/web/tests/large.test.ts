@@ -8,9 +8,9 @@ import { folder, visit, writePage } from './lab_page';
 const hosts = Array.from({ length: 64 }, (_, number) => `HV${number + 1}`);
 const machines = Array.from({ length: 8000 }, (_, number) => `VM${number + 1}`);
 
-void test('the course is below 4.5 MB', () => {
+void test('the course is below 5 MB', () => {
   writePage('labs.html');
-  assert.ok(statSync(join(folder, 'labs.html')).size < 4_500_000);
+  assert.ok(statSync(join(folder, 'labs.html')).size < 5_000_000);
 });
 
 void test('64 nodes with 8,000 VMs are a grid in which a VM is found and moved', () => {

@@ -13,7 +13,7 @@ struct regex *ps_compile(struct ps_heap *heap, struct ps_value pattern, enum reg
   if (!ps_spend(heap, 64 + 16 * ps_size(pattern)))
     return NULL;
   struct regex *regex = regex_compile(ps_chars(pattern), syntax, with_case, &problem);
-  if (regex == NULL && problem.clause == NULL)
+  if (regex == NULL && problem.clause[0] == '\0')
     ps_out_of_memory(heap);
   else if (regex == NULL && problem.is_unsupported)
     ps_raise(heap, PS_ENDS_TEXT, "The pattern '%.200s' is not supported: %s.", ps_chars(pattern),
@@ -25,6 +25,8 @@ struct regex *ps_compile(struct ps_heap *heap, struct ps_value pattern, enum reg
 }
 
 static bool has_found(struct ps_heap *heap, enum regex_result result, size_t work) {
+  if (result == REGEX_NOT_UTF8)
+    ps_raise(heap, PS_ENDS_TEXT, "A pattern is not supported for a text with half a character.");
   return ps_spend(heap, result == REGEX_TOO_LARGE ? SIZE_MAX : work) && result == REGEX_MATCH;
 }
 
@@ -111,20 +113,23 @@ static struct ps_value select_matching(struct ps_heap *heap, struct regex *regex
 /* Reads what follows a $ in a replacement: &, 1, {1} or {name}.  Returns the group's number, or -1.
  */
 static int take_group(const struct regex *regex, const char **text) {
-  const char *name = *text + (**text == '{');
-  size_t length = name > *text ? strcspn(name, "}") : strspn(name, "0123456789");
+  bool is_braced = **text == '{';
+  const char *name = *text + is_braced;
+  size_t length = is_braced ? strcspn(name, "}") : strspn(name, "0123456789");
   if (**text == '&') {
     ++*text;
     return 0;
   }
+  for (; length > 1 && name[0] == '0' && character_is_digit((unsigned char)name[1]); length--)
+    name++;
   for (size_t i = 0; i < regex_group_count(regex) && length > 0; i++) {
     char number[24];
     (void)snprintf(number, sizeof number, "%d", (int)i);
     const char *own =
         character_is_digit((unsigned char)*name) ? number : regex_group_name(regex, i);
     if (strlen(own) == length && memcmp(own, name, length) == 0 &&
-        (name == *text || name[length] == '}')) {
-      *text = name + length + (name > *text);
+        (!is_braced || name[length] == '}')) {
+      *text = name + length + is_braced;
       return (int)i;
     }
   }

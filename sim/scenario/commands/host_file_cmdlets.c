@@ -251,7 +251,7 @@ static bool compile(struct cmdlet *cmdlet, struct search *search) {
                       has(cmdlet, "CaseSensitive"), &problem);
     if (search->patterns[search->count] == NULL)
       return scenario_bad(cmdlet->scenario, patterns->column, "-Pattern '%s': %s", pattern,
-                          problem.clause != NULL ? problem.clause : "out of memory");
+                          problem.clause[0] != '\0' ? problem.clause : "out of memory");
   }
   return true;
 }
@@ -261,7 +261,7 @@ static bool is_selected(struct cmdlet *cmdlet, const struct search *search, cons
   struct regex_match match;
   for (size_t i = 0; result == REGEX_NO_MATCH && i < search->count; i++)
     result = regex_find(search->patterns[i], text, &match);
-  if (result == REGEX_TOO_LARGE)
+  if (result != REGEX_MATCH && result != REGEX_NO_MATCH)
     return scenario_bad(cmdlet->scenario, cmdlet->column, "-Pattern is too complex");
   return (result == REGEX_MATCH) != has(cmdlet, "NotMatch");
 }
