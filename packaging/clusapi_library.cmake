@@ -61,20 +61,20 @@ if(NOT WIN32)
 endif()
 set(unmodelled "^UNMODELLED\\(([A-Za-z0-9_]+)")
 exported_names(clusapi_names ${PROJECT_SOURCE_DIR}/sim/clusapi/clusapi_functions.def "^FUNCTION\\([A-Z]+, [A-Z_]+, ([A-Za-z0-9_]+)")
-exported_names(clusapi_names ${PROJECT_SOURCE_DIR}/sim/library/functions_with_reasons.def "^WITH_REASON\\([A-Z_]+, ([A-Za-z0-9_]+)")
-exported_names(clusapi_names ${PROJECT_SOURCE_DIR}/sim/library/unmodelled_functions.def ${unmodelled})
+exported_names(clusapi_names ${PROJECT_SOURCE_DIR}/sim/testing/library/functions_with_reasons.def "^WITH_REASON\\([A-Z_]+, ([A-Za-z0-9_]+)")
+exported_names(clusapi_names ${PROJECT_SOURCE_DIR}/sim/testing/library/unmodelled_functions.def ${unmodelled})
 foreach(source property_finding property_table parameter_block stored_parameters stored_values environment_texts resource_comparing
     table_properties provider_finding)
-  exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/${source}.c "^[A-Za-z]+ WINAPI (ResUtil[A-Za-z]+)")
+  exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/testing/resutils/${source}.c "^[A-Za-z]+ WINAPI (ResUtil[A-Za-z]+)")
 endforeach()
-exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/unmodelled_utilities.def ${unmodelled})
+exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/testing/resutils/unmodelled_utilities.def ${unmodelled})
 set(clusapi_second_version CreateCluster)
-windows_named_library(libclusapi clusapi sim/library ${clusapi_names})
+windows_named_library(libclusapi clusapi sim/testing/library ${clusapi_names})
 target_compile_definitions(libclusapi PRIVATE _GNU_SOURCE WSFCSIM_VERSION="wsfcsim ${PROJECT_VERSION}") # uv.h wants POSIX types
 target_link_libraries(libclusapi PRIVATE wsfcsim-story wsfcsim-labs PkgConfig::LIBUV)
-exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/shared_volume_paths.c "^[A-Z]+ WINAPI (Cluster[A-Za-z]+)")
-exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/resutils/worker_threads.c "^[A-Za-z ]+ (ClusWorker[A-Za-z]+)")
-windows_named_library(libresutils resutils sim/resutils ${resutils_names})
+exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/testing/resutils/shared_volume_paths.c "^[A-Z]+ WINAPI (Cluster[A-Za-z]+)")
+exported_names(resutils_names ${PROJECT_SOURCE_DIR}/sim/testing/resutils/worker_threads.c "^[A-Za-z ]+ (ClusWorker[A-Za-z]+)")
+windows_named_library(libresutils resutils sim/testing/resutils ${resutils_names})
 target_link_libraries(libresutils PRIVATE wsfcsim-model libclusapi)
 set_target_properties(libresutils PROPERTIES BUILD_RPATH_USE_ORIGIN ON)
 add_custom_target(clusapi-libraries) # all that a client may load
@@ -82,8 +82,8 @@ add_dependencies(clusapi-libraries libresutils)
 
 # wsfcsim-real has the functions of wsfcsim.h for a test on a real cluster.  It does not link ClusAPI, but finds the
 # one of the process.  Its names have a version of their own, so they never replace those that libresutils calls.
-exported_names(real_names ${PROJECT_SOURCE_DIR}/sim/library/wsfcsim.h "^[A-Za-z][A-Za-z *]+WINAPI (Wsfcsim[A-Za-z0-9]+)")
-windows_named_library(wsfcsim-real wsfcsim-real sim/real_library ${real_names})
+exported_names(real_names ${PROJECT_SOURCE_DIR}/sim/testing/library/wsfcsim.h "^[A-Za-z][A-Za-z *]+WINAPI (Wsfcsim[A-Za-z0-9]+)")
+windows_named_library(wsfcsim-real wsfcsim-real sim/testing/real_library ${real_names})
 target_compile_definitions(wsfcsim-real PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
 target_link_libraries(wsfcsim-real PRIVATE wsfcsim-scenario PkgConfig::LIBUV)
 if(NOT WIN32) # libclusapi plays the real cluster.  It must come second, and stay even if the program never calls it.
@@ -95,14 +95,14 @@ if(NOT WIN32) # libclusapi plays the real cluster.  It must come second, and sta
 endif()
 
 # The process in which `wsfcsim serve --resource-dll` runs the resource DLLs of a node.
-file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/resource_host/*.c)
+file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/testing/resource_host/*.c)
 add_executable(wsfcsim-resource-host ${sources} ${wsfcsim_manifest})
 target_compile_definitions(wsfcsim-resource-host PRIVATE _GNU_SOURCE) # uv.h wants POSIX types
 target_compile_options(wsfcsim-resource-host PRIVATE -Wconversion)
 target_link_libraries(wsfcsim-resource-host PRIVATE wsfcsim-remote libresutils libclusapi PkgConfig::LIBUV)
-if(NOT WIN32 AND NOT APPLE) # see sim/resutils/waitable_handles.h
+if(NOT WIN32 AND NOT APPLE) # see sim/testing/resutils/waitable_handles.h
   foreach(user libresutils wsfcsim-resource-host)
-    add_library(${user}-threads OBJECT ${PROJECT_SOURCE_DIR}/sim/win32/system_threads.c)
+    add_library(${user}-threads OBJECT ${PROJECT_SOURCE_DIR}/sim/testing/windows_shim/system_threads.c)
     target_compile_options(${user}-threads PRIVATE -fshort-wchar -fvisibility=hidden -U_FORTIFY_SOURCE)
     target_compile_definitions(${user}-threads PRIVATE _GNU_SOURCE)
     target_sources(${user} PRIVATE $<TARGET_OBJECTS:${user}-threads>)
@@ -128,7 +128,7 @@ if(NOT WIN32 AND NOT APPLE)
 endif()
 
 # What their users include: <clusapi.h>, <resapi.h>, <wsfcsim.h>.
-foreach(header clusapi:sim/clusapi/sdk/clusapi.h resapi:sim/resutils/resapi.h wsfcsim:sim/library/wsfcsim.h)
+foreach(header clusapi:sim/clusapi/sdk/clusapi.h resapi:sim/testing/resutils/resapi.h wsfcsim:sim/testing/library/wsfcsim.h)
   string(REGEX MATCH "([a-z]+):(.*)" parts ${header})
   file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/include/${CMAKE_MATCH_1}.h CONTENT
     "/* ClusAPI on a simulated cluster: wsfcsim ${PROJECT_VERSION}. */\n#include \"${CMAKE_MATCH_2}\"\n" @ONLY)
@@ -138,7 +138,7 @@ endforeach()
 # the library that goes with it.  On Windows they have their own; macOS has no functions for a
 # wchar_t of 16 bits, and its headers forbid others.
 if(NOT WIN32 AND NOT APPLE)
-  file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/win32/*.c)
+  file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/testing/windows_shim/*.c)
   add_library(clusapi-win32 STATIC ${sources})
   target_compile_options(clusapi-win32 PRIVATE -fshort-wchar -fvisibility=hidden -U_FORTIFY_SOURCE -Wconversion)
   target_compile_definitions(clusapi-win32 PRIVATE _GNU_SOURCE)
@@ -146,12 +146,12 @@ if(NOT WIN32 AND NOT APPLE)
   set(win32_flags -fshort-wchar -U_FORTIFY_SOURCE)
   target_compile_options(clusapi-win32 INTERFACE ${win32_flags})
   target_compile_definitions(clusapi-win32 INTERFACE UNICODE _UNICODE)
-  foreach(header windows.h:win32/windows.h Windows.h:win32/windows.h winerror.h:win32/winerror.h tchar.h:win32/tchar.h
-      winbase.h:win32/windows.h winnt.h:win32/windows.h windef.h:win32/windef.h stringapiset.h:win32/stringapiset.h winreg.h:win32/windows.h sal.h:win32/sal.h
-      conio.h:win32/conio.h io.h:win32/conio.h process.h:win32/windows.h synchapi.h:win32/synchapi.h
-      sysinfoapi.h:win32/sysinfoapi.h libloaderapi.h:win32/libloaderapi.h
-      strsafe.h:win32/strsafe.h StrSafe.h:win32/strsafe.h ClusApi.h:clusapi/sdk/clusapi.h ClusAPI.h:clusapi/sdk/clusapi.h
-      ResApi.h:resutils/resapi.h)
+  foreach(header windows.h:testing/windows_shim/windows.h Windows.h:testing/windows_shim/windows.h winerror.h:testing/windows_shim/winerror.h tchar.h:testing/windows_shim/tchar.h
+      winbase.h:testing/windows_shim/windows.h winnt.h:testing/windows_shim/windows.h windef.h:testing/windows_shim/windef.h stringapiset.h:testing/windows_shim/stringapiset.h winreg.h:testing/windows_shim/windows.h sal.h:testing/windows_shim/sal.h
+      conio.h:testing/windows_shim/conio.h io.h:testing/windows_shim/conio.h process.h:testing/windows_shim/windows.h synchapi.h:testing/windows_shim/synchapi.h
+      sysinfoapi.h:testing/windows_shim/sysinfoapi.h libloaderapi.h:testing/windows_shim/libloaderapi.h
+      strsafe.h:testing/windows_shim/strsafe.h StrSafe.h:testing/windows_shim/strsafe.h ClusApi.h:clusapi/sdk/clusapi.h ClusAPI.h:clusapi/sdk/clusapi.h
+      ResApi.h:testing/resutils/resapi.h)
     string(REGEX MATCH "(.*):(.*)" parts ${header})
     file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/include/win32/${CMAKE_MATCH_1} CONTENT
       "#ifdef _WIN32\n#include_next <${CMAKE_MATCH_1}>\n#else\n#include \"sim/${CMAKE_MATCH_2}\"\n#endif\n" @ONLY)

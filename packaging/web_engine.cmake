@@ -12,7 +12,7 @@ function(wsfcsim_sources variable)
   list(TRANSFORM ARGN REPLACE ".+" "${PROJECT_SOURCE_DIR}/\\0/*.c" OUTPUT_VARIABLE patterns)
   file(GLOB_RECURSE found CONFIGURE_DEPENDS ${patterns})
   set(${variable} ${found} PARENT_SCOPE)
-  list(FILTER found INCLUDE REGEX "/sim/(scenario/(cmdlets|commands|real_cluster)|console|labs|browser|estate|planner)/")
+  list(FILTER found INCLUDE REGEX "/sim/(scenario/(cmdlets|commands|real_cluster)|training/(console|labs)|browser|planning/(import|planner))/")
   set_source_files_properties(${found} PROPERTIES COMPILE_OPTIONS -Os)
 endfunction()
 
@@ -26,7 +26,7 @@ set(pcre2 ${PROJECT_SOURCE_DIR}/build/web-pcre2) # tools/build_web builds it fir
 target_include_directories(simulator SYSTEM PRIVATE ${pcre2}/include)
 target_link_libraries(simulator PUBLIC ${pcre2}/lib/libpcre2-8.a)
 
-wsfcsim_sources(sources sim/console sim/dashboard sim/labs sim/browser)
+wsfcsim_sources(sources sim/training/console sim/training/dashboard sim/training/labs sim/browser)
 list(FILTER sources EXCLUDE REGEX "/sim/browser/(wasm|planner)/")
 include(tools/build/module_tables.cmake)
 # The page grades a class with the sources of `wsfcsim lab grade`, and reads files as the planner does.
@@ -40,7 +40,7 @@ target_link_libraries(engine PRIVATE simulator)
 # tools/build_web --planner builds it, after web_libraries.sh.
 set(libraries ${PROJECT_SOURCE_DIR}/build/web-libraries)
 include(tools/build/report_style.cmake)
-wsfcsim_sources(sources sim/tables sim/estate sim/whatif sim/planner sim/browser/planner)
+wsfcsim_sources(sources sim/planning/tables sim/planning/import sim/planning/whatif sim/planning/planner sim/browser/planner)
 list(FILTER sources EXCLUDE REGEX "/(no_sheets|no_workbooks|results_database|shard)\\.c$")
 add_executable(planner EXCLUDE_FROM_ALL ${sources} sim/text/whole_file.c ${report_style})
 target_compile_definitions(planner PRIVATE WSFCSIM_JANSSON _GNU_SOURCE) # for fopencookie()

@@ -28,7 +28,7 @@ cp "$built/clusapi.dll" "$built/resutils.dll" "$built/wsfcsim-resource-host.exe"
 x86_64-w64-mingw32-strip "$folder/wsfcsim.exe" "$folder"/simulator/*
 # A test links ClusAPI with the libraries of its own SDK, and needs only the Wsfcsim functions from here.  The format of
 # llvm-dlltool, which the planner page's tools include, suits both Microsoft's linker and mingw-w64's.
-sed 's|^#include ".*/win32_types.h"$|#include <windows.h>|' sim/library/wsfcsim.h >"$folder/simulator/wsfcsim.h"
+sed 's|^#include ".*/win32_types.h"$|#include <windows.h>|' sim/testing/library/wsfcsim.h >"$folder/simulator/wsfcsim.h"
 grep -E '^(LIBRARY|EXPORTS|  Wsfcsim)' "$built/clusapi.def" >"$built/package/wsfcsim.def"
 llvm-dlltool -m i386:x86-64 -d "$built/package/wsfcsim.def" -l "$folder/simulator/wsfcsim.lib"
 # A test on a real cluster takes its files from a folder that has no clusapi.dll.

@@ -194,13 +194,13 @@ endforeach()
 # --- headers alone: everything as C11, the public ones as C++17 ---
 file(GLOB_RECURSE headers RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/model/*.h ${PROJECT_SOURCE_DIR}/sim/*.h)
 list(FILTER headers EXCLUDE REGEX "/http_library\\.h$") # it needs an optional library
-list(FILTER headers EXCLUDE REGEX "^sim/win32/") # theirs is a shorter wchar_t
+list(FILTER headers EXCLUDE REGEX "^sim/testing/windows_shim/") # theirs is a shorter wchar_t
 foreach(header IN LISTS headers)
   string(REGEX REPLACE "[/.]" "_" name ${header})
   set(languages c)
   # A source that begins with its header has checked it already, unless its folder is built with _GNU_SOURCE.
   string(REGEX REPLACE "h$" "c" source ${PROJECT_SOURCE_DIR}/${header})
-  if(EXISTS ${source} AND NOT header MATCHES "^sim/(backends|http|library|pace|remote|server|text)/")
+  if(EXISTS ${source} AND NOT header MATCHES "^sim/(backends|pace|testing/(http|library|protocol|server)|text)/")
     file(STRINGS ${source} first_directive LIMIT_COUNT 1 REGEX "^#")
     if(first_directive STREQUAL "#include \"${header}\"")
       set(languages "")
@@ -309,7 +309,7 @@ if(TARGET clusapi-win32)
 endif()
 
 # What the Windows SDK's headers declare, <clusapi.h> and <resapi.h> declare.
-file(GLOB sdk_tables ${PROJECT_SOURCE_DIR}/sim/*/unmodelled_*.def ${CMAKE_CURRENT_SOURCE_DIR}/vectors/sdk/*.csv)
+file(GLOB sdk_tables ${PROJECT_SOURCE_DIR}/sim/testing/*/unmodelled_*.def ${CMAKE_CURRENT_SOURCE_DIR}/vectors/sdk/*.csv)
 set(sdk_program ${CMAKE_CURRENT_SOURCE_DIR}/library/sdk_declarations.awk)
 add_custom_command(OUTPUT sdk_declarations.c COMMAND awk -f ${sdk_program} ${sdk_tables} > sdk_declarations.c
   DEPENDS ${sdk_program} ${sdk_tables} VERBATIM)

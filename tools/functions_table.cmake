@@ -3,9 +3,9 @@
 cmake_minimum_required(VERSION 3.25)
 
 file(STRINGS ${ROOT}/sim/clusapi/clusapi_functions.def modelled REGEX "^FUNCTION\\(")
-file(STRINGS ${ROOT}/sim/library/functions_with_reasons.def with_reasons REGEX "^WITH_REASON\\(")
+file(STRINGS ${ROOT}/sim/testing/library/functions_with_reasons.def with_reasons REGEX "^WITH_REASON\\(")
 list(APPEND modelled ${with_reasons})
-file(STRINGS ${ROOT}/sim/library/unmodelled_functions.def unmodelled REGEX "^UNMODELLED\\(")
+file(STRINGS ${ROOT}/sim/testing/library/unmodelled_functions.def unmodelled REGEX "^UNMODELLED\\(")
 set(rows "")
 foreach(row IN LISTS modelled)
   string(REGEX REPLACE "^(FUNCTION\\([A-Z]+, |WITH_REASON\\()[A-Z_]+, ([A-Za-z0-9_]+).*" "\\2" name "${row}")

@@ -1,10 +1,10 @@
 /* The cluster of the page: its setup and its frames. */
 #include "sim/browser/browser_state.h"
-#include "sim/labs/lab_menus.h"
 #include "sim/requests/growing_limits.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/text/file_text.h"
 #include "sim/text/json_writer.h"
+#include "sim/training/labs/lab_menus.h"
 #include <stdlib.h>
 #include <string.h>
 

@@ -3,7 +3,7 @@
 /* The simulator behind the lab page's Connection (clients/web/source/connection.ts).  No call waits
  * for the wall clock: the caller lets time pass with browser_tick().  Like ClusAPI, it serves one
  * cluster at a time. */
-#include "sim/dashboard/dashboard.h"
+#include "sim/training/dashboard/dashboard.h"
 
 struct browser;
 

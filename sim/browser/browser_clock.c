@@ -1,8 +1,8 @@
 /* When simulated time passes in the page. */
 #include "sim/browser/browser_state.h"
-#include "sim/labs/lab_settling.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/language/scenario_gaps.h"
+#include "sim/training/labs/lab_settling.h"
 
 #define SECOND UINT64_C(1000000)
 

@@ -1,11 +1,11 @@
 /* Typed PowerShell.  The console turns it into single commands, which browser_lines.c runs one
  * after the other, over as many ticks as they need. */
 #include "sim/browser/browser_state.h"
-#include "sim/console/console.h"
-#include "sim/console/console_completion.h"
-#include "sim/labs/submission.h"
 #include "sim/text/characters.h"
 #include "sim/text/json_writer.h"
+#include "sim/training/console/console.h"
+#include "sim/training/console/console_completion.h"
+#include "sim/training/labs/submission.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

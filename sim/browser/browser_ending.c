@@ -1,9 +1,9 @@
 /* Where a submission of the page ends: where the clock Auto would stop, if the trainee did nothing
  * more.  No time passes in the trainee's own world. */
 #include "sim/browser/browser_state.h"
-#include "sim/labs/lab_settling.h"
 #include "sim/requests/world_deeds.h"
 #include "sim/requests/world_steps.h"
+#include "sim/training/labs/lab_settling.h"
 
 static uint64_t settled_at(const struct browser *browser, uint64_t changed_at) {
   return lab_ending_after(browser->attempt, changed_at).time;

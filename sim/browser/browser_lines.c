@@ -1,13 +1,13 @@
 /* The lines that the trainee types, and their answers. */
 #include "sim/browser/browser_state.h"
-#include "sim/console/console_help.h"
-#include "sim/console/typed_line.h"
-#include "sim/labs/lab_rules.h"
 #include "sim/requests/world_deeds.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/command_help.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/text/json_writer.h"
+#include "sim/training/console/console_help.h"
+#include "sim/training/console/typed_line.h"
+#include "sim/training/labs/lab_rules.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -2,12 +2,12 @@
 #define SIM_BROWSER_BROWSER_STATE_H
 /* For the files of sim/browser only. */
 #include "sim/browser/browser.h"
-#include "sim/labs/lab_attempt.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/transcript.h"
 #include "sim/scenario/sliced_line.h"
 #include "sim/scenario/world_line.h"
+#include "sim/training/labs/lab_attempt.h"
 
 /* Microseconds of wall time after which a tick ends, so that frames and keys are answered. */
 enum { BROWSER_TICK_BUDGET = 25000 };

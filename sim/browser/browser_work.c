@@ -2,11 +2,11 @@
 #include "model/updating/updating_run.h"
 #include "sim/browser/browser_state.h"
 #include "sim/browser/page_work.h"
-#include "sim/labs/lab_rules.h"
-#include "sim/labs/submission.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/program_version.h"
+#include "sim/training/labs/lab_rules.h"
+#include "sim/training/labs/submission.h"
 
 /* The message names so many skipped lines.  The page keeps the old text, which has them all. */
 enum { NAMED_LINES_MAX = 10 };

@@ -1,9 +1,9 @@
 #include "sim/browser/page_work.h"
 #include "model/state/digest.h"
-#include "sim/labs/submission.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/program_version.h"
 #include "sim/text/growing_array.h"
+#include "sim/training/labs/submission.h"
 #include <stdlib.h>
 #include <string.h>
 

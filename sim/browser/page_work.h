@@ -18,8 +18,8 @@
  * Earlier formats lack END, WAITS and COUNTED.  Formats 1 and 2 have no BEGAN.  Format 1, of 0.2.0,
  * ends with RECORDS.  Format 2 continues with DEFAULTS, a number that stands for a release, and
  * PROGRAM, a digest of the version. */
-#include "sim/labs/lab_help.h"
 #include "sim/text/text.h"
+#include "sim/training/labs/lab_help.h"
 #include <stdint.h>
 
 enum { PAGE_WORK_FORMAT = 4 };

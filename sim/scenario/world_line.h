@@ -71,8 +71,8 @@ struct scenario;
  * refused while the scenario has no world. */
 void world_line_read(struct scenario *scenario, const char *line, struct world_line *answer);
 
-/* Writes the members of the JSON object that sim/library/wsfcsim.h describes.  `status` is for an
- * answer that is not ok. */
+/* Writes the members of the JSON object that sim/testing/library/wsfcsim.h describes.  `status` is
+ * for an answer that is not ok. */
 void world_line_json(const struct world_line *answer, uint64_t time, uint32_t status,
                      struct text *json);
 

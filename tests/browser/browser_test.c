@@ -1,8 +1,8 @@
 #include "model/state/digest.h"
 #include "sim/browser/browser.h"
-#include "sim/labs/lab_replay.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/scenario.h"
+#include "sim/training/labs/lab_replay.h"
 #include "tests/browser/small_browser_lab.h"
 #include "tests/support/test.h"
 #include <stdio.h>

@@ -26,7 +26,7 @@ def rows(path: str, pattern: str) -> list:
 
 
 def read_functions() -> dict[str, Function]:
-    shapes = {row[0]: row[1:] for row in rows("sim/remote/call_shapes.def", r'SHAPE\((\w+), (\w+), "(\w+)"')}
+    shapes = {row[0]: row[1:] for row in rows("sim/testing/protocol/call_shapes.def", r'SHAPE\((\w+), (\w+), "(\w+)"')}
     functions = {}
     for failure, result, name, declared in rows("sim/clusapi/clusapi_functions.def", r"FUNCTION\((\w+), (\w+), (\w+), \((.*?)\)"):
         effect, letters = shapes[name]
@@ -50,7 +50,7 @@ def read_codes(wsfcsim: str) -> None:
 
 CODES: dict[str, dict[str, str]] = {}
 FUNCTIONS = read_functions()
-WITH_REASON = {plain: name for name, plain in rows("sim/library/functions_with_reasons.def", r"WITH_REASON\(\w+, (\w+), \(.*?\), (\w+)")}
+WITH_REASON = {plain: name for name, plain in rows("sim/testing/library/functions_with_reasons.def", r"WITH_REASON\(\w+, (\w+), \(.*?\), (\w+)")}
 ALL_FUNCTIONS = FUNCTIONS | {
     name: dataclasses.replace(FUNCTIONS[plain], name=name, parameters=[*FUNCTIONS[plain].parameters, ("t", "LPCWSTR", "lpszReason")])
     for plain, name in WITH_REASON.items()}

@@ -26,8 +26,8 @@ set(cases
   "sim/scenario/language/high.c@#include \"sim/scenario/reading/object_access.h\"@sim/scenario/language may not include \"sim/scenario/reading/object_access.h\""
   "sim/scenario/cmdlets/circling.c@#include \"sim/scenario/commands/scenario_command.h\"@sim/scenario/cmdlets may not include \"sim/scenario/commands/scenario_command.h\""
   "sim/scenario/direct.c@#include <sqlite3.h>@sim/scenario may not include <sqlite3.h>"
-  "sim/tables/knowing.c@#include \"sim/requests/world.h\"@sim/tables may not include \"sim/requests/world.h\""
-  "sim/tables/other_parser.c@#include <csv.h>@<csv.h> has one door"
+  "sim/planning/tables/knowing.c@#include \"sim/requests/world.h\"@sim/planning/tables may not include \"sim/requests/world.h\""
+  "sim/planning/tables/other_parser.c@#include <csv.h>@<csv.h> has one door"
   "tools/command/testing.c@#include \"tests/support/test.h\"@tools/command may not include \"tests/support/test.h\""
   "model/util.c@int nothing@a drawer, not a name of the field"
   "model/round.h@#include \"model/round_two.h\"@include each other in a circle")

@@ -8,7 +8,7 @@
  *   FAIL_RENAME=4                the fourth rename of a file fails
  *   FAIL_LINKS=1                 the file system has no hard links
  *   FAIL_TYPES=1                 folders give no types of their entries, as on some file systems */
-#include "sim/whatif/arm_world.h"
+#include "sim/planning/whatif/arm_world.h"
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Walks sim/estate/guesses.def: each guess of the import is a caution of the verdict, which is then not OK.
+# Walks sim/planning/import/guesses.def: each guess of the import is a caution of the verdict, which is then not OK.
 # Usage: whatif_guesses.sh WSFCSIM ROOT WORK
 set -u
 wsfcsim=$1 root=$2 work=$3
@@ -92,9 +92,9 @@ input_for() {
   esac
 }
 
-sed -n 's/^GUESS(\([A-Z_]*\), "\([a-z]*\)", "[A-Za-z]*", "*\([^"]*\)"*)$/\1|\2|\3/p' "$root/sim/estate/guesses.def" |
+sed -n 's/^GUESS(\([A-Z_]*\), "\([a-z]*\)", "[A-Za-z]*", "*\([^"]*\)"*)$/\1|\2|\3/p' "$root/sim/planning/import/guesses.def" |
   sed 's/%s/.*/; s/DEFAULT_POOL_IGNORED/Storage Spaces Direct is ignored/' >guesses
-expect 0 "^$(grep -c ^GUESS "$root/sim/estate/guesses.def")\$" grep -c . guesses
+expect 0 "^$(grep -c ^GUESS "$root/sim/planning/import/guesses.def")\$" grep -c . guesses
 while IFS='|' read -r id scope clause; do
   question='--lose each'
   [ "$scope" != migration ] || question='--patch --install 1min'

@@ -216,7 +216,7 @@ expect 0 '^warning: --lose H1 has no effect, because the option is given again' 
 expect 0 '^warning: --hosts needs a question' "$wsfcsim" whatif "$root/studies/one-machine.scn" --trials 2 --hosts +1
 # Each option that is not a question has a rule.
 "$wsfcsim" help whatif | sed -n '/^Questions/,/^Trials/s/^  \(--[a-z-]*\).*/\1/p' | sort >options
-{ sed -n 's/^RULE("\([^"]*\)".*/\1/p' "$root/sim/planner/option_rules.def"
+{ sed -n 's/^RULE("\([^"]*\)".*/\1/p' "$root/sim/planning/planner/option_rules.def"
   printf -- '--%s\n' lose patch year size headroom mobility all; } | sort >rules
 expect 0 '' diff options rules
 expect 2 '--check needs a cluster and a question' ask "$root/studies/one-machine.scn"

@@ -1,7 +1,7 @@
 /* What the console does with a cluster, where real PowerShell is no oracle: the transcript, undo,
  * refusals, gaps and limits. */
-#include "sim/console/session_console.h"
 #include "sim/requests/world.h"
+#include "sim/training/console/session_console.h"
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <stdlib.h>

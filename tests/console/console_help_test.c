@@ -1,9 +1,9 @@
 /* Help and completion, in a console with a cluster. */
-#include "sim/console/command_list.h"
-#include "sim/console/console_completion.h"
-#include "sim/console/session_console.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/commands/command_table.h"
+#include "sim/training/console/command_list.h"
+#include "sim/training/console/console_completion.h"
+#include "sim/training/console/session_console.h"
 #include "tests/support/test.h"
 #include <string.h>
 
@@ -85,7 +85,7 @@ Test(console_help, errors) {
 Test(console_help, examples_are_valid) {
   static const char *const rows[][2] = {
 #define EXAMPLE(cmdlet, line) {cmdlet, line},
-#include "sim/console/help_examples.def"
+#include "sim/training/console/help_examples.def"
 #undef EXAMPLE
   };
   cr_assert(session_snapshot(session, "start").ok);

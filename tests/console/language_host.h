@@ -9,7 +9,7 @@
  *   Deny-Thing REACH      writes 1, an error of this enum ps_reach, and 2
  *   Invoke-Command PLACES BLOCK [ARGUMENTS]
  *   Get-Content PATH, Get-ChildItem PATH, Get-Help NAME */
-#include "sim/console/language/ps_session.h"
+#include "sim/training/console/language/ps_session.h"
 
 struct language_host {
   struct ps_session *session;

@@ -1,11 +1,11 @@
 /* Types every line of the given scenarios into the console.  Each must be accepted, lead to the
  * same world as in the scenario, and print the same unless PowerShell prints it differently.  With
  * -v as the first argument, those other differences are shown, too. */
-#include "sim/console/session_console.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/scenario_host.h"
+#include "sim/training/console/session_console.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

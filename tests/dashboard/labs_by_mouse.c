@@ -5,10 +5,10 @@
  * the dialog that resembles it most, and runs that in its place.  There must be one with the same
  * cmdlet, and the lab must be solved in the end.  WSFCSIM_VERBOSE prints the replacements. */
 #include "sim/browser/browser.h"
-#include "sim/labs/lab_description.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/words.h"
+#include "sim/training/labs/lab_description.h"
 #include "tests/dashboard/line_likeness.h"
 #include "tests/dashboard/watched_scenario.h"
 #include <limits.h>
@@ -383,6 +383,7 @@ int main(int argc, char **argv) {
   printf("%u labs solved with %u menu entries and %u dialogs; %u need the console; %u failed\n",
          solved, by_menu, by_dialog, need_console, failed);
   if (failed > 0)
-    printf("Add the missing entry to sim/dashboard, or the line \"needs console\" to the lab.\n");
+    printf("Add the missing entry to sim/training/dashboard, or the line \"needs console\" to the "
+           "lab.\n");
   return failed > 0 || solved == 0;
 }

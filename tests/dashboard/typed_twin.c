@@ -1,7 +1,7 @@
 #include "tests/dashboard/typed_twin.h"
-#include "sim/console/session_console.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/words.h"
+#include "sim/training/console/session_console.h"
 #include "tests/support/small_limits.h"
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,9 +1,9 @@
 #ifndef TESTS_DASHBOARD_WATCHED_SCENARIO_H
 #define TESTS_DASHBOARD_WATCHED_SCENARIO_H
 /* A scenario with a dashboard, read as the page reads it.  Failures of the machinery abort. */
-#include "sim/dashboard/dashboard.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/scenario/language/scenario_state.h"
+#include "sim/training/dashboard/dashboard.h"
 #include <jansson.h>
 
 struct watched {

@@ -1,10 +1,10 @@
 /* Planners' files: what their columns and numbers mean. */
 #include "model/hardware/automatic_action.h"
-#include "sim/estate/cell_words.h"
-#include "sim/estate/estate.h"
-#include "sim/estate/planner_json.h"
-#include "sim/estate/sizes.h"
-#include "sim/tables/header.h"
+#include "sim/planning/import/cell_words.h"
+#include "sim/planning/import/estate.h"
+#include "sim/planning/import/planner_json.h"
+#include "sim/planning/import/sizes.h"
+#include "sim/planning/tables/header.h"
 #include "tests/support/test.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -62,7 +62,7 @@ Test(estate, every_listed_word_is_found_with_its_value) {
     const char *words;
   } rows[] = {
 #define WORDS(kind, value, words) {WORD_##kind, value, words},
-#include "sim/estate/cell_words.def"
+#include "sim/planning/import/cell_words.def"
 #undef WORDS
   };
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)

@@ -16,7 +16,7 @@ endforeach()
 file(GLOB browser_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/browser/*.c)
 target_sources(browser_fuzz PRIVATE ${browser_sources})
 target_link_libraries(browser_fuzz PRIVATE wsfcsim-labs wsfcsim-dashboard)
-target_sources(dll_host_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/sim/resource_host/log_inserts.c)
+target_sources(dll_host_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/sim/testing/resource_host/log_inserts.c)
 target_sources(cmd_line_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/tools/command/remote/cmd_syntax.c
   ${PROJECT_SOURCE_DIR}/tools/command/remote/pwsh_arguments.c)
 target_sources(powershell_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/tests/console/language_host.c)

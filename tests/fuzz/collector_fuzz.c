@@ -1,5 +1,5 @@
 /* Any bytes as the collector's inventory: it is imported, or refused with a reason. */
-#include "sim/estate/inventory/inventory_import.h"
+#include "sim/planning/import/inventory/inventory_import.h"
 #include <stdlib.h>
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);

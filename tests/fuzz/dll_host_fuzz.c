@@ -1,9 +1,9 @@
 /* Any bytes as what resource hosts write to their server, and as a format of LogEvent.  The input
  * is then also a series of two-byte moves: a command, a host's answer, its end, or a time-out. */
 #include "model/state/cluster.h"
-#include "sim/remote/dll_message.h"
-#include "sim/resource_host/log_inserts.h"
-#include "sim/server/server_dlls.h"
+#include "sim/testing/protocol/dll_message.h"
+#include "sim/testing/resource_host/log_inserts.h"
+#include "sim/testing/server/server_dlls.h"
 #include "tests/support/small_limits.h"
 #include <assert.h>
 #include <string.h>

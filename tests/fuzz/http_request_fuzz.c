@@ -1,6 +1,6 @@
 /* Any bytes as the parts of an HTTP request that we read ourselves: seven lines for the method, the
  * path and the headers, then the body. */
-#include "sim/http/http_request.h"
+#include "sim/testing/http/http_request.h"
 #include <assert.h>
 #include <string.h>
 

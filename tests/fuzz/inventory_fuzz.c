@@ -1,7 +1,7 @@
 #define _POSIX_C_SOURCE 200809L /* mkdtemp, unlink */
 /* Any bytes as inventory files: they give a scenario that builds, or are refused with a reason.
  * The first byte chooses the options, and form feeds separate the files. */
-#include "sim/estate/estate.h"
+#include "sim/planning/import/estate.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

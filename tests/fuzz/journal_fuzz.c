@@ -1,5 +1,5 @@
 /* Any bytes as the journal of a server: an error or a replay, never a crash. */
-#include "sim/server/journal_replay.h"
+#include "sim/testing/server/journal_replay.h"
 #include "tests/support/small_limits.h"
 #include <string.h>
 

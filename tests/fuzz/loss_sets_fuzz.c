@@ -1,8 +1,8 @@
 /* Any bytes as the value of --lose: it is refused, or gives different sets of existing hosts. */
 #include "model/state/node_set.h"
-#include "sim/whatif/questions/loss_sets.h"
-#include "sim/whatif/questions/sandbox.h"
-#include "sim/whatif/wording.h"
+#include "sim/planning/whatif/questions/loss_sets.h"
+#include "sim/planning/whatif/questions/sandbox.h"
+#include "sim/planning/whatif/wording.h"
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,6 +1,6 @@
 #define _POSIX_C_SOURCE 200809L /* mkstemp, unlink */
 /* Any bytes as a file of measured migrations: it is read, or refused with a reason. */
-#include "sim/calibrate/measured_file.h"
+#include "sim/planning/calibrate/measured_file.h"
 #include <stdlib.h>
 #include <unistd.h>
 

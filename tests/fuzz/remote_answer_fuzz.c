@@ -1,9 +1,9 @@
 /* Any bytes as a server's answer: a client stays within its caller's buffers.  The first byte
  * chooses the function. */
-#include "sim/remote/callee_side.h"
-#include "sim/remote/caller_side.h"
-#include "sim/remote/remote_answer.h"
-#include "sim/remote/remote_completion.h"
+#include "sim/testing/protocol/callee_side.h"
+#include "sim/testing/protocol/caller_side.h"
+#include "sim/testing/protocol/remote_answer.h"
+#include "sim/testing/protocol/remote_completion.h"
 #include <assert.h>
 #include <stdlib.h>
 #include <string.h>

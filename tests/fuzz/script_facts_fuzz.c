@@ -1,5 +1,5 @@
 /* Any bytes as a line of a rehearsed script, and as its output. */
-#include "sim/rehearsal/rehearsal_acts.h"
+#include "sim/testing/rehearsal/rehearsal_acts.h"
 #include <assert.h>
 #include <stdint.h>
 #include <string.h>

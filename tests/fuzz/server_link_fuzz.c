@@ -1,8 +1,8 @@
 /* Any bytes as the requests of two clients of a server.  The input is a series of frames; the
  * highest byte of each length chooses the client. */
-#include "sim/remote/remote_functions.h"
 #include "sim/scenario/default_cluster.h"
-#include "sim/server/server_link.h"
+#include "sim/testing/protocol/remote_functions.h"
+#include "sim/testing/server/server_link.h"
 #include "tests/support/small_limits.h"
 #include <assert.h>
 

@@ -1,7 +1,7 @@
 #define _POSIX_C_SOURCE 200809L /* mkdtemp, unlink */
 /* Any bytes as the tables and manifest of a what-if shard: it is merged, or refused with a reason.
  * Form feeds separate the files, which follow the study in the order of enum shard_file. */
-#include "sim/whatif/shard.h"
+#include "sim/planning/whatif/shard.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

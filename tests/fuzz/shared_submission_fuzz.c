@@ -1,5 +1,5 @@
 /* Any bytes as the commands of a submission from a server: a verdict, never a crash. */
-#include "sim/server/shared_submission.h"
+#include "sim/testing/server/shared_submission.h"
 #include <assert.h>
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* Any bytes as a submission and as a course submission. Each lab is refused with a message, or
  * replayed in a small lab. */
-#include "sim/labs/course_submission.h"
-#include "sim/labs/lab_replay.h"
+#include "sim/training/labs/course_submission.h"
+#include "sim/training/labs/lab_replay.h"
 #include <stdlib.h>
 #include <string.h>
 

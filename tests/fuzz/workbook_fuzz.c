@@ -1,6 +1,6 @@
 /* Any bytes as the XML parts of a workbook, separated by form feeds: its sheets are read, or it is
  * refused with a reason.  The archive is built here, because a fuzzer cannot guess checksums. */
-#include "sim/tables/workbook.h"
+#include "sim/planning/tables/workbook.h"
 #include "sim/text/text.h"
 #include <stdlib.h>
 #include <string.h>

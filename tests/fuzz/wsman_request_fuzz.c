@@ -1,7 +1,7 @@
 /* Any bytes as the body of a WinRM request: its limits hold, its input survives base64, and a fault
  * that quotes it is well-formed. */
-#include "sim/winrm/tls_library.h"
-#include "sim/winrm/wsman_reply.h"
+#include "sim/testing/winrm/tls_library.h"
+#include "sim/testing/winrm/wsman_reply.h"
 #include <assert.h>
 #include <string.h>
 

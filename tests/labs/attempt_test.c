@@ -1,8 +1,8 @@
 /* A lab's description, its rules, the live checks of an attempt, and submissions. */
-#include "sim/labs/lab_replay.h"
-#include "sim/labs/lab_rules.h"
-#include "sim/labs/lab_session.h"
 #include "sim/requests/world.h"
+#include "sim/training/labs/lab_replay.h"
+#include "sim/training/labs/lab_rules.h"
+#include "sim/training/labs/lab_session.h"
 #include "tests/support/test.h"
 #include <stdio.h>
 #include <string.h>

@@ -1,8 +1,8 @@
 /* Checks of deeds and texts, what a lab offers, and the time that a goal has left. */
 #include "sim/engine/engine.h"
-#include "sim/labs/lab_rules.h"
-#include "sim/labs/lab_session.h"
 #include "sim/requests/world.h"
+#include "sim/training/labs/lab_rules.h"
+#include "sim/training/labs/lab_session.h"
 #include "tests/support/test.h"
 #include "tests/support/unrestricted_lab.h"
 #include <stdio.h>

@@ -4,12 +4,12 @@
  * In a short run, four labs in five are only tried with their solution. */
 #include "sim/browser/browser.h"
 #include "sim/browser/page_work.h"
-#include "sim/labs/lab_replay.h"
-#include "sim/labs/lab_rules.h"
-#include "sim/labs/lab_session.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/string_list.h"
+#include "sim/training/labs/lab_replay.h"
+#include "sim/training/labs/lab_rules.h"
+#include "sim/training/labs/lab_session.h"
 #include "tests/support/sample.h"
 #include <stdio.h>
 #include <stdlib.h>

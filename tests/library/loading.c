@@ -1,6 +1,6 @@
 /* Loads libraries as Python and .NET do, and passes a handle of ClusAPI to ResUtils.
  * Usage: loading FILE...  Each function comes from the first file that has it. */
-#include "sim/resutils/resapi.h"
+#include "sim/testing/resutils/resapi.h"
 #include <dlfcn.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -51,7 +51,7 @@ for compiler in gcc clang; do
   # A distribution can fortify the library itself in a way that -U does not undo.
   fortified='-O2 -U_FORTIFY_SOURCE -Wp,-D_FORTIFY_SOURCE=3'
   expect 0 '' $compiler $fortified -std=c11 -D_GNU_SOURCE -fshort-wchar -fvisibility=hidden -I"$root" \
-    -c "$root"/sim/win32/*.c
+    -c "$root"/sim/testing/windows_shim/*.c
   ar rcs $compiler.a wide_*.o
   expect 0 '' check $compiler.a $compiler $fortified
 

@@ -1,5 +1,5 @@
 /* Losses that get no trial of their own are judged by the proof, which knows only memory. */
-#include "sim/whatif/questions/survival.h"
+#include "sim/planning/whatif/questions/survival.h"
 #include "tests/support/test.h"
 
 Test(lost_volumes, are_not_proved_to_be_survived) {

@@ -1,5 +1,5 @@
 /* "What to do" lists a command once, even if the remedies of several questions have it. */
-#include "sim/planner/cluster_report.h"
+#include "sim/planning/planner/cluster_report.h"
 #include "tests/support/test.h"
 
 #define FOR_LOSS     "To keep the VMs running after a failure, move., \tA, \tB,  It lasts., "

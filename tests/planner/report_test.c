@@ -1,6 +1,6 @@
 /* The reports on 200 seeded clusters near their limit.  The sample is a twentieth of them. */
 #include "model/placement/host_usage.h"
-#include "sim/planner/question_overview.h"
+#include "sim/planning/planner/question_overview.h"
 #include "tests/support/sample.h"
 #include "tests/support/test.h"
 #include <math.h>

@@ -1,5 +1,5 @@
 /* 200 seeded clusters near their limit.  The sample is a twentieth of them. */
-#include "sim/planner/planning_question.h"
+#include "sim/planning/planner/planning_question.h"
 #include "tests/support/sample.h"
 #include "tests/support/test.h"
 #include <stdio.h>

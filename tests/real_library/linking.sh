@@ -5,7 +5,7 @@ set -u
 cluster=$root/docs/examples/migration-test/cluster.scn
 exports() { nm -D --defined-only "$build/$1" | awk '$2 == "T" { sub(/@.*/, "", $3); print $3 }' | sort; }
 
-cc -E -P -I"$root" "$root/sim/library/wsfcsim.h" | grep -o 'Wsfcsim[A-Za-z0-9]*' | sort -u >declared
+cc -E -P -I"$root" "$root/sim/testing/library/wsfcsim.h" | grep -o 'Wsfcsim[A-Za-z0-9]*' | sort -u >declared
 exports libwsfcsim-real.so >real
 exports libclusapi.so | grep -xFf declared >simulated
 expect 0 '^WsfcsimRun$' cat declared

@@ -1,8 +1,8 @@
 /* The set-up and the findings of a rehearsal. Scenario lines stand in for the user's command. */
 #include "sim/clusapi/simulated_clusapi.h"
-#include "sim/rehearsal/rehearsal_polling.h"
-#include "sim/rehearsal/rehearsal_setup.h"
 #include "sim/scenario/world_line.h"
+#include "sim/testing/rehearsal/rehearsal_polling.h"
+#include "sim/testing/rehearsal/rehearsal_setup.h"
 #include "tests/support/small_limits.h"
 #include "tests/support/test.h"
 #include <stdio.h>

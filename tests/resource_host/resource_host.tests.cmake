@@ -23,7 +23,7 @@ if(TARGET clusapi-win32)
   only_for(unit dll_utilities)
 endif()
 
-add_executable(dll_host_fuzz_replay fuzz/dll_host_fuzz.c fuzz/replay.c ${PROJECT_SOURCE_DIR}/sim/resource_host/log_inserts.c)
+add_executable(dll_host_fuzz_replay fuzz/dll_host_fuzz.c fuzz/replay.c ${PROJECT_SOURCE_DIR}/sim/testing/resource_host/log_inserts.c)
 target_link_libraries(dll_host_fuzz_replay PRIVATE wsfcsim-server)
 file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/dll_host_fuzz/*)
 add_test(NAME dll_host_fuzz_replay COMMAND dll_host_fuzz_replay ${corpus})

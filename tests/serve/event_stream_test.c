@@ -1,4 +1,4 @@
-#include "sim/http/event_stream.h"
+#include "sim/testing/http/event_stream.h"
 #include <criterion/criterion.h>
 
 Test(event_stream, a_comment_follows_15_seconds_of_silence) {

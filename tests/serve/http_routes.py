@@ -95,7 +95,7 @@ class Routes(unittest.TestCase):
         self.assertEqual(ask("GET", "/api/gaps")[1]["gaps"], [gap])
 
     def test_the_description_has_every_route_and_every_refusal(self):
-        routes = re.findall(r'^ROUTE\("(\w+)", "([^"]+)"', (ROOT / "sim/http/http_routes.def").read_text(), re.M)
+        routes = re.findall(r'^ROUTE\("(\w+)", "([^"]+)"', (ROOT / "sim/testing/http/http_routes.def").read_text(), re.M)
         self.assertEqual(set(routes), {(m.upper(), path) for path, item in API["paths"].items() for m in item})
         for method, path in routes:
             operation = API["paths"][path][method.lower()]

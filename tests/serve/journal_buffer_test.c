@@ -1,4 +1,4 @@
-#include "sim/http/journal_buffer.h"
+#include "sim/testing/http/journal_buffer.h"
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Prints the version that a greeting must carry, for tests that write frames themselves. */
-#include "sim/remote/remote_functions.h"
+#include "sim/testing/protocol/remote_functions.h"
 #include <stdio.h>
 
 int main(void) {

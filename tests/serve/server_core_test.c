@@ -1,7 +1,7 @@
-/* sim/server without sockets, and with a wall clock that only the test moves. */
+/* sim/testing/server without sockets, and with a wall clock that only the test moves. */
 #include "model/state/status.h"
 #include "sim/scenario/default_cluster.h"
-#include "sim/server/shared_submission.h"
+#include "sim/testing/server/shared_submission.h"
 #include "tests/serve/server_with_clients.h"
 
 static uint64_t call_with(struct client *client, enum remote_function_id id,

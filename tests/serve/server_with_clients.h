@@ -1,11 +1,11 @@
 #ifndef TESTS_SERVE_SERVER_WITH_CLIENTS_H
 #define TESTS_SERVE_SERVER_WITH_CLIENTS_H
 /* A server with six clients, without sockets.  Only the test moves its wall clock. */
-#include "sim/labs/lab_attempt.h"
-#include "sim/remote/caller_side.h"
 #include "sim/requests/world.h"
-#include "sim/server/journal_replay.h"
-#include "sim/server/server_state.h"
+#include "sim/testing/protocol/caller_side.h"
+#include "sim/testing/server/journal_replay.h"
+#include "sim/testing/server/server_state.h"
+#include "sim/training/labs/lab_attempt.h"
 #include "tests/support/small_limits.h"
 #include <criterion/criterion.h>
 #include <stdio.h>

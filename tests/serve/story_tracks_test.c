@@ -1,5 +1,5 @@
 /* The tracks of a story without a chart, which must not grow with its length. */
-#include "sim/story/vm_tracks.h"
+#include "sim/testing/story/vm_tracks.h"
 #include "tests/serve/server_with_clients.h"
 
 /* The cluster's core group stands for any role without a VM. */

@@ -1,9 +1,9 @@
 /* Settings from measured migrations: what is read from each kind of file, whether known settings
  * come back, and how well a measured run predicts others. */
-#include "sim/calibrate/calibration.h"
-#include "sim/calibrate/measured_file.h"
-#include "sim/calibrate/migration_replay.h"
-#include "sim/calibrate/statistics.h"
+#include "sim/planning/calibrate/calibration.h"
+#include "sim/planning/calibrate/measured_file.h"
+#include "sim/planning/calibrate/migration_replay.h"
+#include "sim/planning/calibrate/statistics.h"
 #include "tests/support/test.h"
 #include <math.h>
 #include <stdio.h>

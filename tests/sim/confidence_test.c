@@ -1,5 +1,5 @@
 /* Intervals against published values. */
-#include "sim/whatif/confidence.h"
+#include "sim/planning/whatif/confidence.h"
 #include "tests/support/test.h"
 #include <math.h>
 

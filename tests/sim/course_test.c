@@ -1,12 +1,12 @@
 /* Every lab of the course is described, accepts its right answers and rejects the wrong ones.
  * docs/development/extending.md describes the files of answers in tests/labs. */
 #define _POSIX_C_SOURCE 200809L /* for uv.h */
-#include "sim/labs/lab_session.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/words.h"
+#include "sim/training/labs/lab_session.h"
 #include "tests/support/test.h"
 #include "tests/support/unrestricted_lab.h"
 #include <stdio.h>

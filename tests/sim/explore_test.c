@@ -1,10 +1,10 @@
 /* Explorations of a scenario: a sound cluster breaks nothing, a broken vote rule is found, and what
  * is printed of it leads there again. */
 #include "model/quorum/votes.h"
-#include "sim/explore/caught_assertion.h"
-#include "sim/explore/explored_scenario.h"
-#include "sim/explore/packed_states.h"
-#include "sim/explore/state_walk.h"
+#include "sim/testing/explore/caught_assertion.h"
+#include "sim/testing/explore/explored_scenario.h"
+#include "sim/testing/explore/packed_states.h"
+#include "sim/testing/explore/state_walk.h"
 #include "tests/support/test.h"
 #include <stdio.h>
 #include <stdlib.h>

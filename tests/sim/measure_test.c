@@ -1,5 +1,5 @@
 /* What trials say of arms, where the outcomes are made up. */
-#include "sim/whatif/study_result.h"
+#include "sim/planning/whatif/study_result.h"
 #include "tests/support/test.h"
 #include <math.h>
 #include <stdlib.h>

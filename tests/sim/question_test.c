@@ -1,9 +1,9 @@
 /* The studies that short questions stand for. */
+#include "sim/planning/whatif/question.h"
+#include "sim/planning/whatif/questions/loss_sets.h"
+#include "sim/planning/whatif/study_result.h"
+#include "sim/planning/whatif/wording.h"
 #include "sim/requests/requests.h"
-#include "sim/whatif/question.h"
-#include "sim/whatif/questions/loss_sets.h"
-#include "sim/whatif/study_result.h"
-#include "sim/whatif/wording.h"
 #include "tests/support/test.h"
 #include <string.h>
 

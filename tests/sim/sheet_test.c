@@ -1,6 +1,6 @@
 /* Tables as people, PowerShell, PerfMon and spreadsheets save them. */
-#include "sim/tables/sheet.h"
-#include "sim/tables/sheet_value.h"
+#include "sim/planning/tables/sheet.h"
+#include "sim/planning/tables/sheet_value.h"
 #include "tests/support/test.h"
 #include <math.h>
 #include <stdio.h>

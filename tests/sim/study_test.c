@@ -1,8 +1,8 @@
 /* Studies: what they say, what is refused, and that the same happens to what arms share. */
-#include "sim/whatif/answer.h"
-#include "sim/whatif/guess_answer.h"
-#include "sim/whatif/shard.h"
-#include "sim/whatif/summary.h"
+#include "sim/planning/whatif/answer.h"
+#include "sim/planning/whatif/guess_answer.h"
+#include "sim/planning/whatif/shard.h"
+#include "sim/planning/whatif/summary.h"
 #include "tests/support/test.h"
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
 /* Calls every function of ClusAPI with good and bad handles, pointers and buffers, each time in a
  * process of its own, and prints what came of it.  A story must not change any line of that. */
-#include "sim/remote/remote_functions.h"
+#include "sim/testing/protocol/remote_functions.h"
 #include <errno.h>
 #include <signal.h>
 #include <stdio.h>

@@ -1,5 +1,5 @@
 add_executable(story_program story/story_program.c)
-add_executable(every_call story/every_call.c ${PROJECT_SOURCE_DIR}/sim/remote/remote_functions.c)
+add_executable(every_call story/every_call.c ${PROJECT_SOURCE_DIR}/sim/testing/protocol/remote_functions.c)
 foreach(program story_program every_call)
   target_link_libraries(${program} PRIVATE libclusapi)
   target_compile_definitions(${program} PRIVATE _GNU_SOURCE)

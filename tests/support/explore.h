@@ -1,8 +1,8 @@
 #ifndef TESTS_SUPPORT_EXPLORE_H
 #define TESTS_SUPPORT_EXPLORE_H
 /* Small worlds, and the events that are offered in each of their states, for the walk of
- * sim/explore. */
-#include "sim/explore/state_walk.h"
+ * sim/testing/explore. */
+#include "sim/testing/explore/state_walk.h"
 
 /* A service beside the first machine in its group; or two, the second of which needs the first. */
 enum companion {

@@ -2,7 +2,7 @@
 #define TESTS_SUPPORT_UNRESTRICTED_LAB_H
 /* A lab whose session refuses no command, as for a program that uses the library.  There the grade
  * has to find what is forbidden.  Undo does not reach the attempt. */
-#include "sim/labs/lab_session.h"
+#include "sim/training/labs/lab_session.h"
 
 static inline const char *unrestricted_objection(void *attempt, const char *line) {
   (void)attempt;

@@ -2,8 +2,8 @@
  * work and the submissions for tests/vectors/release-VERSION/labs (docs/development/releasing.md).
  * Usage: record_labs ROOT [LAB...], in the folder that gets the files.  The default is all labs. */
 #include "sim/browser/browser.h"
-#include "sim/labs/lab_description.h"
 #include "sim/text/string_list.h"
+#include "sim/training/labs/lab_description.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

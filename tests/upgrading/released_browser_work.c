@@ -4,9 +4,9 @@
  * The build has written the earlier labs to TEXTS.  RELEASE may also be a folder such as
  * before-0.12.0. */
 #include "sim/browser/browser.h"
-#include "sim/labs/submission.h"
 #include "sim/scenario/language/program_version.h"
 #include "sim/text/whole_file.h"
+#include "sim/training/labs/submission.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

@@ -53,7 +53,7 @@ x86_64-w64-mingw32-gcc -std=gnu11 -Wall -Wextra ${WSFCSIM_WERROR:+-Werror} -I"$w
   "$root/tests/threads/agent_test.c" -o agent_test.exe "$windows/libclusapi.dll.a" -static -pthread
 
 # The SDK's declarations, for 64 bits and for 32.
-awk -f "$root/tests/library/sdk_declarations.awk" "$root"/sim/*/unmodelled_*.def "$root"/tests/vectors/sdk/*.csv >sdk_declarations.c
+awk -f "$root/tests/library/sdk_declarations.awk" "$root"/sim/testing/*/unmodelled_*.def "$root"/tests/vectors/sdk/*.csv >sdk_declarations.c
 for machine in x86_64 i686; do
   $machine-w64-mingw32-gcc -std=gnu11 -Wall -Wextra -Werror=incompatible-pointer-types ${WSFCSIM_WERROR:+-Werror} \
     -I"$windows/include" -I"$root" -c sdk_declarations.c -o $machine.o

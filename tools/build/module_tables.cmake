@@ -1,5 +1,5 @@
 # Writes the cmdlets, classes, enumerations and views of clients/powershell/data as C arrays for the console
-# (sim/console/module_catalog.h), and sets module_tables to that source.  Include catalog_tables.cmake first.
+# (sim/training/console/module_catalog.h), and sets module_tables to that source.  Include catalog_tables.cmake first.
 set(module_tables ${PROJECT_BINARY_DIR}/generated/module_tables.c)
 
 function(write_module_tables)
@@ -49,7 +49,7 @@ function(write_module_tables)
   foreach(table cmdlets properties enumerations views)
     list(JOIN ${table} "\n" ${table})
   endforeach()
-  file(CONFIGURE OUTPUT ${module_tables} @ONLY CONTENT [[#include "sim/console/module_catalog.h"
+  file(CONFIGURE OUTPUT ${module_tables} @ONLY CONTENT [[#include "sim/training/console/module_catalog.h"
 const struct module_cmdlet module_cmdlets[] = {
 @cmdlets@
 {.name = NULL}};

@@ -28,7 +28,7 @@ file(WRITE ${OUT} "#include \"tools/command/whatif/study_page.h\"\n${allow_long_
 
 set(page "")
 add_file(${source}/page.html)
-file(READ ${ROOT}/sim/planner/report.css style)
+file(READ ${ROOT}/sim/planning/planner/report.css style)
 string(REPLACE "@report_style@" "${style}" page "${page}")
 if(EXISTS "${VEGA}/vega.min.js")
   set(names vega)

@@ -7,12 +7,12 @@
 # These sources join no unit.
 set(wsfcsim_sources_apart
   # They define a macro for the headers that they include, or have a pragma.
-  sim/library/exported_functions.c sim/library/unmodelled_functions.c sim/store/store_names.c
-  sim/store/store_hold.c sim/tables/inventory_file.c sim/engine/sparse_memory.c
+  sim/testing/library/exported_functions.c sim/testing/library/unmodelled_functions.c sim/store/store_names.c
+  sim/store/store_hold.c sim/planning/tables/inventory_file.c sim/engine/sparse_memory.c
   # Only the programs that use patterns need PCRE2.
   sim/text/regex.c
   # Tests replace their functions with --wrap, which does not reach calls inside an object.
-  model/quorum/votes.c sim/whatif/arm_world.c
+  model/quorum/votes.c sim/planning/whatif/arm_world.c
   # They share a name with another source of their folder, and both are in tools/lint_exempt.txt.
   model/control/control_objects.c model/groups/group_set.c model/groups/group_work.c model/groups/move_queue.c
   model/groups/regrouping.c model/placement/fault_domain.c model/placement/preemption.c model/reports/notification.c

@@ -23,9 +23,9 @@ set(cmdlets "${machinery},sim/scenario/cmdlets/cluster,sim/scenario/cmdlets/hype
 set(commands "${cmdlets},sim/scenario/commands")
 set(real_cluster "${commands},sim/scenario/real_cluster")
 set(scenario "${real_cluster},sim/scenario")
-set(console "sim/console/language,sim/console")
-set(estate "sim/estate,sim/estate/inventory")
-set(whatif "sim/whatif,sim/whatif/questions")
+set(console "sim/training/console/language,sim/training/console")
+set(estate "sim/planning/import,sim/planning/import/inventory")
+set(whatif "sim/planning/whatif,sim/planning/whatif/questions")
 set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/lab,tools/command/rehearse,tools/command/remote,tools/command/run,tools/command/sandbox,tools/command/serve,tools/command/shell,tools/command/verify,tools/command/whatif,tools/command")
 
 # folder @ project folders it may include @ headers of the outside, as regular expressions; a row
@@ -65,39 +65,39 @@ set(rows
   "sim/scenario/commands@${below_scenario},${commands}@${libc}"
   "sim/scenario/real_cluster@${below_scenario},${real_cluster}@${libc}"
   "sim/scenario@${below_scenario},${scenario}@${libc}"
-  "sim/dashboard@${model},sim/engine,sim/requests,${scenario},sim/dashboard@${libc}"
-  "sim/labs@${below_scenario},${scenario},sim/labs@${libc}"
-  "sim/console/language@${state},${language},sim/console/language@${libc}@math\\.h"
-  "sim/console@${below_scenario},${scenario},sim/labs,${console}@${libc}"
-  "sim/tables@${state},${language},sim/tables@${libc}@(csv|jansson)\\.h"
-  "sim/tables/xlsx@${state},sim/text,sim/tables,sim/tables/xlsx@${libc}@(zip|expat)\\.h"
-  "sim/calibrate@${model},sim/engine,sim/requests,${scenario},sim/tables,sim/calibrate@${libc}@(ctype|math)\\.h"
-  "sim/estate@${below_scenario},${scenario},sim/tables,${estate}@${libc}@jansson\\.h"
-  "sim/explore@${model},sim/engine,sim/requests,${scenario},sim/explore@${libc}@setjmp\\.h"
-  "sim/verify@${below_scenario},sim/clusapi,${scenario},sim/verify@${libc}"
-  "sim/whatif@${model},sim/engine,sim/requests,sim/backends,${scenario},${whatif}@${libc}@(math|sqlite3)\\.h"
-  "sim/planner@${below_scenario},${scenario},sim/tables,${estate},${whatif},sim/planner@${libc}@math\\.h"
-  "sim/rehearsal@${below_scenario},${scenario},sim/whatif,sim/rehearsal@${libc}"
-  "sim/browser@${below_scenario},${scenario},sim/dashboard,sim/labs,${console},sim/browser@${libc}"
+  "sim/training/dashboard@${model},sim/engine,sim/requests,${scenario},sim/training/dashboard@${libc}"
+  "sim/training/labs@${below_scenario},${scenario},sim/training/labs@${libc}"
+  "sim/training/console/language@${state},${language},sim/training/console/language@${libc}@math\\.h"
+  "sim/training/console@${below_scenario},${scenario},sim/training/labs,${console}@${libc}"
+  "sim/planning/tables@${state},${language},sim/planning/tables@${libc}@(csv|jansson)\\.h"
+  "sim/planning/tables/xlsx@${state},sim/text,sim/planning/tables,sim/planning/tables/xlsx@${libc}@(zip|expat)\\.h"
+  "sim/planning/calibrate@${model},sim/engine,sim/requests,${scenario},sim/planning/tables,sim/planning/calibrate@${libc}@(ctype|math)\\.h"
+  "sim/planning/import@${below_scenario},${scenario},sim/planning/tables,${estate}@${libc}@jansson\\.h"
+  "sim/testing/explore@${model},sim/engine,sim/requests,${scenario},sim/testing/explore@${libc}@setjmp\\.h"
+  "sim/testing/verify@${below_scenario},sim/clusapi,${scenario},sim/testing/verify@${libc}"
+  "sim/planning/whatif@${model},sim/engine,sim/requests,sim/backends,${scenario},${whatif}@${libc}@(math|sqlite3)\\.h"
+  "sim/planning/planner@${below_scenario},${scenario},sim/planning/tables,${estate},${whatif},sim/planning/planner@${libc}@math\\.h"
+  "sim/testing/rehearsal@${below_scenario},${scenario},sim/planning/whatif,sim/testing/rehearsal@${libc}"
+  "sim/browser@${below_scenario},${scenario},sim/training/dashboard,sim/training/labs,${console},sim/browser@${libc}"
   "sim/browser/wasm@${below_scenario},sim/text,sim/store,sim/pace,sim/browser,sim/browser/wasm@${libc}@locale\\.h"
-  "sim/browser/planner@${below_scenario},${scenario},sim/store,sim/planner,sim/browser,sim/browser/wasm,sim/browser/planner@${libc}"
-  "sim/remote@${model},${clusapi},${scenario},sim/labs,sim/remote@${libc}@stdatomic\\.h@uv\\.h@(poll|pthread|unistd|sys/single_threaded|sys/un|valgrind/memcheck)\\.h"
-  "sim/story@${model},sim/engine,sim/requests,${clusapi},${scenario},sim/dashboard,sim/remote,sim/story@${libc}"
-  "sim/server@${model},sim/requests,${clusapi},${scenario},sim/labs,sim/dashboard,sim/remote,sim/story,sim/server@${libc}@(uv|jansson)\\.h"
-  "sim/http@${model},sim/requests,${scenario},sim/labs,sim/dashboard,sim/remote,sim/server,sim/http@${libc}@(uv|jansson|microhttpd)\\.h"
-  "sim/winrm@sim/text,sim/remote,sim/http,sim/winrm@${libc}@(uv|expat|gnutls/x509|poll|strings)\\.h"
-  "sim/library@${model},sim/requests,${clusapi},${scenario},sim/labs,sim/remote,sim/story,sim/library@${libc}@stdatomic\\.h@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
-  "sim/real_library@${below_scenario},${scenario},sim/library,sim/real_library@${libc}@uv\\.h"
-  "sim/resutils@${model},${clusapi},sim/resutils@${libc}"
-  "sim/resource_host@${model},${clusapi},sim/text,sim/remote,sim/library,sim/resutils,sim/resource_host@${libc}@(uv|dlfcn|fcntl|io|unistd)\\.h"
-  "sim/win32@${clusapi},sim/win32@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/story,sim/server,sim/http,sim/winrm,sim/verify,${whatif},sim/planner,sim/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent|fnmatch|mntent|sched|sys/mount|sys/statvfs|sys/types|sys/xattr)\\.h"
+  "sim/browser/planner@${below_scenario},${scenario},sim/store,sim/planning/planner,sim/browser,sim/browser/wasm,sim/browser/planner@${libc}"
+  "sim/testing/protocol@${model},${clusapi},${scenario},sim/training/labs,sim/testing/protocol@${libc}@stdatomic\\.h@uv\\.h@(poll|pthread|unistd|sys/single_threaded|sys/un|valgrind/memcheck)\\.h"
+  "sim/testing/story@${model},sim/engine,sim/requests,${clusapi},${scenario},sim/training/dashboard,sim/testing/protocol,sim/testing/story@${libc}"
+  "sim/testing/server@${model},sim/requests,${clusapi},${scenario},sim/training/labs,sim/training/dashboard,sim/testing/protocol,sim/testing/story,sim/testing/server@${libc}@(uv|jansson)\\.h"
+  "sim/testing/http@${model},sim/requests,${scenario},sim/training/labs,sim/training/dashboard,sim/testing/protocol,sim/testing/server,sim/testing/http@${libc}@(uv|jansson|microhttpd)\\.h"
+  "sim/testing/winrm@sim/text,sim/testing/protocol,sim/testing/http,sim/testing/winrm@${libc}@(uv|expat|gnutls/x509|poll|strings)\\.h"
+  "sim/testing/library@${model},sim/requests,${clusapi},${scenario},sim/training/labs,sim/testing/protocol,sim/testing/story,sim/testing/library@${libc}@stdatomic\\.h@uv\\.h@(unistd|pthread|sys/eventfd|sys/event)\\.h"
+  "sim/testing/real_library@${below_scenario},${scenario},sim/testing/library,sim/testing/real_library@${libc}@uv\\.h"
+  "sim/testing/resutils@${model},${clusapi},sim/testing/resutils@${libc}"
+  "sim/testing/resource_host@${model},${clusapi},sim/text,sim/testing/protocol,sim/testing/library,sim/testing/resutils,sim/testing/resource_host@${libc}@(uv|dlfcn|fcntl|io|unistd)\\.h"
+  "sim/testing/windows_shim@${clusapi},sim/testing/windows_shim@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
+  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/training/labs,${console},sim/planning/calibrate,sim/training/dashboard,${estate},sim/testing/explore,sim/testing/protocol,sim/testing/story,sim/testing/server,sim/testing/http,sim/testing/winrm,sim/testing/verify,${whatif},sim/planning/planner,sim/testing/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent|fnmatch|mntent|sched|sys/mount|sys/statvfs|sys/types|sys/xattr)\\.h"
   "tools/page_grader@sim/text,sim/requests,sim/browser,sim/browser/wasm,sim/browser/planner,tools/command/lab@${libc}"
-  "tests@${model},sim/browser,sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/labs,${console},sim/tables,sim/calibrate,sim/dashboard,${estate},sim/explore,sim/remote,sim/story,sim/server,sim/http,sim/winrm,${whatif},sim/planner,sim/rehearsal,sim/resutils,sim/resource_host,sim/win32,${program},tests@.*")
+  "tests@${model},sim/browser,sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/training/labs,${console},sim/planning/tables,sim/planning/calibrate,sim/training/dashboard,${estate},sim/testing/explore,sim/testing/protocol,sim/testing/story,sim/testing/server,sim/testing/http,sim/testing/winrm,${whatif},sim/planning/planner,sim/testing/rehearsal,sim/testing/resutils,sim/testing/resource_host,sim/testing/windows_shim,${program},tests@.*")
 
 # A header of the outside that only these files may include.
 set(door_winbase.h "sim/clusapi/sdk/win32_types\\.h")
-set(door_io.h "(tools/command/common/file_lock|sim/resource_host/server_pipe)\\.c")
+set(door_io.h "(tools/command/common/file_lock|sim/testing/resource_host/server_pipe)\\.c")
 set(door_share.h "tools/command/common/file_lock\\.c")
 set(door_windef.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_windows.h "sim/clusapi/sdk/win32_types\\.h")
@@ -105,22 +105,22 @@ set(door_winreg.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_winsvc.h "sim/clusapi/sdk/win32_types\\.h")
 set(door_histedit.h "tools/command/shell/line_editor\\.c")
 set(door_iconv.h "sim/text/code_page\\.c")
-set(door_jansson.h "sim/(estate/planner_json|http/http_request|server/journal_replay|tables/inventory_file)\\.c")
-set(door_poll.h "(sim/winrm/winrm_listener|tools/command/remote/(host_process|keeper)|tools/command/rehearse/rehearsed_process|tools/command/shell/line_editor|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
-set(door_unistd.h "(tools/command/((remote|sandbox)/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|rehearsal_jobs|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/library/notify_events|sim/store/store_hold|sim/resource_host/server_pipe|sim/remote/remote_socket|sim/win32/system_(threads|console))\\.c")
-set(door_sys/eventfd.h "(sim/library/notify_events|sim/win32/system_(threads|console))\\.c")
+set(door_jansson.h "sim/(planning/(import/planner_json|tables/inventory_file)|testing/(http/http_request|server/journal_replay))\\.c")
+set(door_poll.h "(sim/testing/winrm/winrm_listener|tools/command/remote/(host_process|keeper)|tools/command/rehearse/rehearsed_process|tools/command/shell/line_editor|sim/testing/protocol/remote_socket|sim/testing/windows_shim/system_(threads|console))\\.c")
+set(door_unistd.h "(tools/command/((remote|sandbox)/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|rehearsal_jobs|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/testing/library/notify_events|sim/store/store_hold|sim/testing/resource_host/server_pipe|sim/testing/protocol/remote_socket|sim/testing/windows_shim/system_(threads|console))\\.c")
+set(door_sys/eventfd.h "(sim/testing/library/notify_events|sim/testing/windows_shim/system_(threads|console))\\.c")
 set(door_sys/mman.h "(sim/engine/sparse_memory|tools/command/rehearse/rehearsal_fast_run)\\.c")
-set(door_sys/event.h "sim/library/notify_events\\.c")
-set(door_pthread.h "(sim/(remote/process_forks|store/store_hold)\\.c|sim/remote/calling_thread\\.h|sim/win32/(system_threads\\.c|synchapi\\.h))")
-set(door_microhttpd.h "sim/http/http_library\\.h")
+set(door_sys/event.h "sim/testing/library/notify_events\\.c")
+set(door_pthread.h "(sim/(testing/protocol/process_forks|store/store_hold)\\.c|sim/testing/protocol/calling_thread\\.h|sim/testing/windows_shim/(system_threads\\.c|synchapi\\.h))")
+set(door_microhttpd.h "sim/testing/http/http_library\\.h")
 set(door_pcre2.h "sim/text/regex\\.c")
-set(door_csv.h "sim/tables/sheet\\.c")
-set(door_zip.h "sim/tables/xlsx/zip_library\\.h")
-set(door_expat.h "sim/(tables/xlsx/xml_package|winrm/wsman_request)\\.c")
-set(door_gnutls/x509.h "sim/winrm/tls_library\\.h")
+set(door_csv.h "sim/planning/tables/sheet\\.c")
+set(door_zip.h "sim/planning/tables/xlsx/zip_library\\.h")
+set(door_expat.h "sim/(planning/tables/xlsx/xml_package|testing/winrm/wsman_request)\\.c")
+set(door_gnutls/x509.h "sim/testing/winrm/tls_library\\.h")
 set(door_dirent.h "(sim/store/store_names|tools/command/sandbox/(kept_changes|overlay_root)|tools/command/serve/host_folders)\\.c")
-set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|(remote|sandbox)/[a-z_]+|rehearse/rehearsal_jobs|serve/host_folders)|sim/resource_host/server_pipe|sim/store/store_hold)\\.c")
-set(door_sqlite3.h "(sim/store/store_state\\.h|sim/whatif/results_database\\.c|tools/command/(bench/bench_store|sandbox/file_set)\\.c)")
+set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|(remote|sandbox)/[a-z_]+|rehearse/rehearsal_jobs|serve/host_folders)|sim/testing/resource_host/server_pipe|sim/store/store_hold)\\.c")
+set(door_sqlite3.h "(sim/store/store_state\\.h|sim/planning/whatif/results_database\\.c|tools/command/(bench/bench_store|sandbox/file_set)\\.c)")
 
 set(folders ${rows})
 list(TRANSFORM folders REPLACE "@.*" "")

@@ -1,7 +1,7 @@
 /* wsfcsim calibrate: settings that reproduce the live migrations somebody measured. */
-#include "sim/calibrate/measured_file.h"
-#include "sim/calibrate/prediction.h"
-#include "sim/calibrate/slow_migration.h"
+#include "sim/planning/calibrate/measured_file.h"
+#include "sim/planning/calibrate/prediction.h"
+#include "sim/planning/calibrate/slow_migration.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"

@@ -1,9 +1,9 @@
 /* wsfcsim explore: tries every event sequence from the final state of a scenario. */
-#include "sim/explore/explored_scenario.h"
-#include "sim/explore/state_walk.h"
 #include "sim/scenario/language/quantity.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/language/saved_lines.h"
+#include "sim/testing/explore/explored_scenario.h"
+#include "sim/testing/explore/state_walk.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"

@@ -1,5 +1,5 @@
 /* wsfcsim import: converts inventory files to a scenario. */
-#include "sim/estate/estate_option.h"
+#include "sim/planning/import/estate_option.h"
 #include "sim/scenario/language/caution_lines.h"
 #include "sim/scenario/language/default_pool.h"
 #include "tools/command/common/command_line.h"

@@ -1,7 +1,7 @@
 /* wsfcsim powershell: PowerShell with the modules, on the cluster of a scenario. */
-#include "sim/remote/remote_connection.h"
 #include "sim/scenario/language/scenario_file.h"
-#include "sim/story/live_story.h"
+#include "sim/testing/protocol/remote_connection.h"
+#include "sim/testing/story/live_story.h"
 #include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"

@@ -1,4 +1,4 @@
-// The JSON that sim/dashboard and sim/labs write. The page draws it and knows no cluster rule.
+// The JSON that sim/training/dashboard and sim/training/labs write. The page draws it and knows no cluster rule.
 
 /** Simulated time. */
 export type Microseconds = number;
@@ -322,7 +322,7 @@ export interface Cursor {
 export interface Query {
   cursor?: Cursor;
   inspect?: ObjectName;
-  /** A form of the inspected object, with the user's values: see sim/dashboard/form.h. */
+  /** A form of the inspected object, with the user's values: see sim/training/dashboard/form.h. */
   form?: string;
 }
 

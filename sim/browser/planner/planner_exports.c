@@ -3,9 +3,9 @@
 #include "sim/browser/planner/fitted_worlds.h"
 #include "sim/browser/planner/page_files.h"
 #include "sim/browser/wasm/page_calls.h"
-#include "sim/planner/question_overview.h"
-#include "sim/planner/report_html.h"
-#include "sim/planner/report_page.h"
+#include "sim/planning/planner/question_overview.h"
+#include "sim/planning/planner/report_html.h"
+#include "sim/planning/planner/report_page.h"
 #include "sim/scenario/language/option_spelling.h"
 #include "sim/text/json_writer.h"
 #include <assert.h>

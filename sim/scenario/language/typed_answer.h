@@ -1,7 +1,7 @@
 #ifndef SIM_SCENARIO_LANGUAGE_TYPED_ANSWER_H
 #define SIM_SCENARIO_LANGUAGE_TYPED_ANSWER_H
 /* What a command returns to a program besides its printed text.  Each field is a JSON sequence
- * (json_writer.h); sim/library/wsfcsim.h describes their contents. */
+ * (json_writer.h); sim/testing/library/wsfcsim.h describes their contents. */
 #include "sim/text/text.h"
 
 struct typed_answer {

@@ -1,6 +1,6 @@
 /* Whether ten times the measured migrations, of ten times the VMs, take ten times as long. */
-#include "sim/calibrate/calibration.h"
-#include "sim/calibrate/prediction.h"
+#include "sim/planning/calibrate/calibration.h"
+#include "sim/planning/calibrate/prediction.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>

@@ -1,5 +1,5 @@
 /* Measurements of loops in the console, in processor time. */
-#include "sim/console/session_console.h"
+#include "sim/training/console/session_console.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>

@@ -1,7 +1,7 @@
-/* Measurements of sim/dashboard, in processor time. */
+/* Measurements of sim/training/dashboard, in processor time. */
 #include "model/nodes/node_drain.h"
-#include "sim/dashboard/dashboard.h"
 #include "sim/text/json_writer.h"
+#include "sim/training/dashboard/dashboard.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/bench/bench_world.h"
 #include "tools/command/subcommands.h"

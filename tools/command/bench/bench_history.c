@@ -3,7 +3,7 @@
 #include "sim/requests/world.h"
 #include "sim/scenario/session.h"
 #include "sim/scenario/world_line.h"
-#include "sim/server/server.h"
+#include "sim/testing/server/server.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>

@@ -1,6 +1,6 @@
 /* How long an import takes, and whether ten times the machines take ten times as long. */
-#include "sim/estate/estate.h"
-#include "sim/estate/planner_file.h"
+#include "sim/planning/import/estate.h"
+#include "sim/planning/import/planner_file.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>

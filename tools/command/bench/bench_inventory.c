@@ -1,5 +1,5 @@
 /* Whether importing the collector's inventory takes ten times as long for ten times the VMs. */
-#include "sim/estate/inventory/inventory_import.h"
+#include "sim/planning/import/inventory/inventory_import.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/subcommands.h"
 #include <stdlib.h>

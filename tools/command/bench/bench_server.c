@@ -3,10 +3,10 @@
 #include "tools/command/bench/bench.h"
 
 #ifndef _WIN32
-#include "sim/remote/remote_clusapi.h"
-#include "sim/remote/remote_functions.h"
-#include "sim/remote/remote_lines.h"
-#include "sim/remote/remote_socket.h"
+#include "sim/testing/protocol/remote_clusapi.h"
+#include "sim/testing/protocol/remote_functions.h"
+#include "sim/testing/protocol/remote_lines.h"
+#include "sim/testing/protocol/remote_socket.h"
 #include "tools/command/bench/bench_database.h"
 #include "tools/command/bench/bench_world.h"
 #include "tools/command/serve/listeners.h"

@@ -1,8 +1,8 @@
 /* Measures what-if trials: simulated years of a cluster with random crashes. */
-#include "sim/whatif/arm_world.h"
-#include "sim/whatif/findings.h"
-#include "sim/whatif/results_database.h"
-#include "sim/whatif/summary.h"
+#include "sim/planning/whatif/arm_world.h"
+#include "sim/planning/whatif/findings.h"
+#include "sim/planning/whatif/results_database.h"
+#include "sim/planning/whatif/summary.h"
 #include "tools/command/bench/bench.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/subcommands.h"

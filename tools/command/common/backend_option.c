@@ -1,7 +1,7 @@
 #include "tools/command/common/backend_option.h"
-#include "sim/remote/remote_clusapi.h"
-#include "sim/remote/remote_connection.h"
 #include "sim/scenario/gap_policy.h"
+#include "sim/testing/protocol/remote_clusapi.h"
+#include "sim/testing/protocol/remote_connection.h"
 #include "sim/text/environment.h"
 #include "tools/command/subcommands.h"
 #include <string.h>

@@ -1,8 +1,8 @@
 #include "tools/command/common/stand_in_file.h"
-#include "sim/console/module_catalog.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/text/environment.h"
+#include "sim/training/console/module_catalog.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_COMMON_WSL_GUARD_H
 #define TOOLS_COMMAND_COMMON_WSL_GUARD_H
 /* Keeps the processes that wsfcsim starts in WSL from finding the real programs of Windows. */
-#include "sim/remote/windows_programs.h"
+#include "sim/testing/protocol/windows_programs.h"
 
 #define WSL_ALLOW_VARIABLE "WSFCSIM_ALLOW_WINDOWS_PROGRAMS"
 /* PATH as it was before the guard, for programs/wsl/xdg-open. */

@@ -1,10 +1,10 @@
 #include "tools/command/lab/class_grading.h"
 #include "model/state/digest.h"
 #include "model/state/object_name.h"
-#include "sim/labs/course_submission.h"
 #include "sim/scenario/language/program_version.h"
 #include "sim/text/growing_array.h"
 #include "sim/text/whole_file.h"
+#include "sim/training/labs/course_submission.h"
 #include "tools/command/common/folder_listing.h"
 #include <stdio.h>
 #include <stdlib.h>

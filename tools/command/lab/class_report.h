@@ -2,8 +2,8 @@
 #define TOOLS_COMMAND_LAB_CLASS_REPORT_H
 /* The results of a class as a table, CSV, HTML or JUnit's XML. Every text in a row comes from a
  * trainee, and stays text in all of them. */
-#include "sim/labs/lab_replay.h"
 #include "sim/text/output_file.h"
+#include "sim/training/labs/lab_replay.h"
 
 struct class_row {
   const char *path;

@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_LAB_LAB_COURSE_H
 #define TOOLS_COMMAND_LAB_LAB_COURSE_H
 /* A list of labs: the built-in course, or a trainer's files. */
-#include "sim/labs/lab_description.h"
+#include "sim/training/labs/lab_description.h"
 
 enum { COURSE_TITLE_SIZE = 256 };
 

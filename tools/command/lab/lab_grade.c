@@ -1,6 +1,6 @@
 /* wsfcsim lab grade: replays the submissions of a class. */
 #include "model/state/object_name.h"
-#include "sim/server/shared_submission.h"
+#include "sim/testing/server/shared_submission.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/lab/class_grading.h"

@@ -2,9 +2,9 @@
 #define TOOLS_COMMAND_LAB_LAB_PROGRESS_H
 /* Which labs a user has started and solved. Each fact is a file of its own in the state folder, and
  * is only ever added, so two shells cannot lose each other's progress. */
-#include "sim/labs/submission.h"
 #include "sim/text/output_file.h"
 #include "sim/text/string_list.h"
+#include "sim/training/labs/submission.h"
 #include "tools/command/lab/lab_course.h"
 
 enum lab_progress { LAB_IS_NEW, LAB_IS_STARTED, LAB_IS_SOLVED };

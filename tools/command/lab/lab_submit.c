@@ -1,5 +1,5 @@
 /* wsfcsim lab submit: one file with the work in all labs, from the progress folder. */
-#include "sim/labs/course_submission.h"
+#include "sim/training/labs/course_submission.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/lab/lab_actions.h"
 #include "tools/command/lab/lab_progress.h"

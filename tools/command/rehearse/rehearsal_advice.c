@@ -1,7 +1,7 @@
 #include "tools/command/rehearse/rehearsal_advice.h"
 #include "model/state/node_set.h"
+#include "sim/planning/whatif/wording.h"
 #include "sim/scenario/language/quoting.h"
-#include "sim/whatif/wording.h"
 #include "tools/command/rehearse/rehearsal_evidence.h"
 #include <stdio.h>
 #include <string.h>

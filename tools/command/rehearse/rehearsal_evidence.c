@@ -1,8 +1,8 @@
 #include "tools/command/rehearse/rehearsal_evidence.h"
-#include "sim/rehearsal/rehearsal_acts.h"
-#include "sim/rehearsal/rehearsal_finding.h"
+#include "sim/planning/whatif/wording.h"
 #include "sim/scenario/gap_summary.h"
-#include "sim/whatif/wording.h"
+#include "sim/testing/rehearsal/rehearsal_acts.h"
+#include "sim/testing/rehearsal/rehearsal_finding.h"
 #include "tools/command/common/folder_listing.h"
 #include <stdlib.h>
 #include <string.h>

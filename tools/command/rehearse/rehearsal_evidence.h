@@ -2,7 +2,7 @@
 #define TOOLS_COMMAND_REHEARSE_REHEARSAL_EVIDENCE_H
 /* What stands against a pass although the cluster came to no harm: lines of the script that never
  * ran, and lines that Windows would not have run. The functions append lines to `text`. */
-#include "sim/rehearsal/rehearsal_setup.h"
+#include "sim/testing/rehearsal/rehearsal_setup.h"
 #include "tools/command/rehearse/rehearsal_stage.h"
 
 /* What the runs so far have said. Most of it holds in every run, and is said once. */

@@ -1,8 +1,8 @@
 #include "tools/command/rehearse/rehearsal_fast_run.h"
 
 #ifndef _WIN32
-#include "sim/rehearsal/rehearsal_moves.h"
-#include "sim/rehearsal/rehearsal_setup.h"
+#include "sim/testing/rehearsal/rehearsal_moves.h"
+#include "sim/testing/rehearsal/rehearsal_setup.h"
 #include "tools/command/rehearse/rehearsed_process.h"
 #include <semaphore.h>
 #include <stdio.h>

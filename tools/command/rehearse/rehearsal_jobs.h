@@ -2,7 +2,7 @@
 #define TOOLS_COMMAND_REHEARSE_REHEARSAL_JOBS_H
 /* Carries out runs side by side. A job is a fork of the worker, with one run and its own sandbox.
  * It shows nothing itself, so the worker can judge and print the runs in their usual order. */
-#include "sim/rehearsal/rehearsal_setup.h"
+#include "sim/testing/rehearsal/rehearsal_setup.h"
 #include "tools/command/rehearse/rehearsal_attempt.h"
 
 enum rehearsal_job_state {

@@ -1,8 +1,8 @@
 #include "tools/command/rehearse/rehearsal_litter.h"
 
 #ifdef __linux__
+#include "sim/planning/whatif/wording.h"
 #include "sim/text/characters.h"
-#include "sim/whatif/wording.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/remote/command_remains.h"
 #include <errno.h>

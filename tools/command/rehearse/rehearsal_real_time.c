@@ -1,7 +1,7 @@
 #include "tools/command/rehearse/rehearsal_real_time.h"
-#include "sim/rehearsal/rehearsal_moves.h"
-#include "sim/rehearsal/script_facts.h"
 #include "sim/requests/world_faults.h"
+#include "sim/testing/rehearsal/rehearsal_moves.h"
+#include "sim/testing/rehearsal/script_facts.h"
 #include "tools/command/rehearse/faketime_bypass.h"
 
 /* Two runs that end at the second limit, and the healthy one, take less than four minutes. */

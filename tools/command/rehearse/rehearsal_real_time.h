@@ -3,8 +3,8 @@
 /* The clock for a program that migrates VMs, and may sleep or count its time-outs in real time.
  * The cluster must neither stand still while such a program sleeps, nor run hours ahead of it.
  * PowerShell needs none of this, because its sleeps are simulated.  Times are microseconds. */
-#include "sim/rehearsal/rehearsal_judge.h"
-#include "sim/server/server.h"
+#include "sim/testing/rehearsal/rehearsal_judge.h"
+#include "sim/testing/server/server.h"
 
 enum { FAST_CLOCK_SPEED = 100 }; /* of a command with libfaketime, and of its cluster */
 

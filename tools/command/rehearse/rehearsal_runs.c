@@ -2,8 +2,8 @@
 #include "tools/command/subcommands.h"
 
 #ifndef _WIN32
-#include "sim/rehearsal/rehearsal_moves.h"
-#include "sim/whatif/wording.h"
+#include "sim/planning/whatif/wording.h"
+#include "sim/testing/rehearsal/rehearsal_moves.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"

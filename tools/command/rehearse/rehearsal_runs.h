@@ -1,8 +1,8 @@
 #ifndef TOOLS_COMMAND_REHEARSE_REHEARSAL_RUNS_H
 #define TOOLS_COMMAND_REHEARSE_REHEARSAL_RUNS_H
 /* Carries out the runs of a rehearsal, and reports on them. */
-#include "sim/planner/question_cluster.h"
-#include "sim/rehearsal/rehearsal_setup.h"
+#include "sim/planning/planner/question_cluster.h"
+#include "sim/testing/rehearsal/rehearsal_setup.h"
 #include "tools/command/common/gap_options.h"
 #include "tools/command/sandbox/confinement.h"
 

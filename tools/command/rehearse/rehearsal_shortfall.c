@@ -1,5 +1,5 @@
 #include "tools/command/rehearse/rehearsal_shortfall.h"
-#include "sim/whatif/wording.h"
+#include "sim/planning/whatif/wording.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
 
 /* Appends an --allow-gap for each gap that prevents a pass, unless `options` is NULL. Returns their

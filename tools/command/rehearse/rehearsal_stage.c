@@ -2,12 +2,12 @@
 
 #ifndef _WIN32
 #include "model/storage/pool_repair.h"
-#include "sim/rehearsal/rehearsal_hosts.h"
-#include "sim/rehearsal/rehearsal_moves.h"
-#include "sim/rehearsal/rehearsal_polling.h"
-#include "sim/rehearsal/rehearsal_steps.h"
 #include "sim/requests/missing_vm.h"
 #include "sim/scenario/gap_summary.h"
+#include "sim/testing/rehearsal/rehearsal_hosts.h"
+#include "sim/testing/rehearsal/rehearsal_moves.h"
+#include "sim/testing/rehearsal/rehearsal_polling.h"
+#include "sim/testing/rehearsal/rehearsal_steps.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/rehearse/rehearsal_evidence.h"
 #include "tools/command/rehearse/rehearsal_litter.h"

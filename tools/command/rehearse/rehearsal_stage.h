@@ -2,9 +2,9 @@
 #define TOOLS_COMMAND_REHEARSE_REHEARSAL_STAGE_H
 /* Carries out one run of a rehearsal: a new server, the user's command, and the limits that end a
  * command which does not end by itself. */
-#include "sim/rehearsal/rehearsal_judge.h"
-#include "sim/rehearsal/script_facts.h"
 #include "sim/scenario/language/gap_record.h"
+#include "sim/testing/rehearsal/rehearsal_judge.h"
+#include "sim/testing/rehearsal/script_facts.h"
 #include "tools/command/rehearse/rehearsal_real_time.h"
 #include "tools/command/sandbox/script_sandbox.h"
 

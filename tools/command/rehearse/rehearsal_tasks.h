@@ -8,8 +8,8 @@
  *   #task-result ID                                       answered with its LastTaskResult
  *   #task-begins ID, and #task-exits CODE                 from the task itself
  */
-#include "sim/rehearsal/script_facts.h"
-#include "sim/server/server.h"
+#include "sim/testing/rehearsal/script_facts.h"
+#include "sim/testing/server/server.h"
 #include "tools/command/sandbox/script_sandbox.h"
 
 struct rehearsal_tasks {

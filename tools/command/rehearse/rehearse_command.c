@@ -1,5 +1,5 @@
 /* wsfcsim rehearse: runs a maintenance script under standard faults, and says what it risks. */
-#include "sim/rehearsal/rehearsal_cluster.h"
+#include "sim/testing/rehearsal/rehearsal_cluster.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_runs.h"

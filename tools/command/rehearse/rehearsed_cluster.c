@@ -1,7 +1,7 @@
 #include "tools/command/rehearse/rehearsed_cluster.h"
-#include "sim/rehearsal/rehearsal_cluster.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/world_line.h"
+#include "sim/testing/rehearsal/rehearsal_cluster.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/rehearse/rehearsal_advice.h"
 #include <stdio.h>

@@ -2,7 +2,7 @@
 
 #ifdef __linux__
 #include "model/state/object_name.h"
-#include "sim/remote/remote_lines.h"
+#include "sim/testing/protocol/remote_lines.h"
 #include "sim/text/file_identity.h"
 #include "tools/command/remote/cmd_syntax.h"
 #include "tools/command/remote/host_session.h"

@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_REMOTE_HOST_LAUNCH_H
 #define TOOLS_COMMAND_REMOTE_HOST_LAUNCH_H
 /* The command and the environment that start the first process on a simulated host. */
-#include "sim/remote/remote_host.h"
+#include "sim/testing/protocol/remote_host.h"
 #include "sim/text/string_list.h"
 
 struct host_launch {

@@ -1,7 +1,7 @@
 #include "tools/command/remote/host_shell.h"
 
 #ifdef __linux__
-#include "sim/remote/remote_lines.h"
+#include "sim/testing/protocol/remote_lines.h"
 #include "sim/text/characters.h"
 #include "sim/text/file_identity.h"
 #include "tools/command/common/state_folder.h"

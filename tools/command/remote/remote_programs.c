@@ -1,6 +1,6 @@
 #include "tools/command/remote/remote_programs.h"
-#include "sim/remote/remote_connection.h"
-#include "sim/remote/remote_lines.h"
+#include "sim/testing/protocol/remote_connection.h"
+#include "sim/testing/protocol/remote_lines.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/remote/host_shell.h"
 #include "tools/command/remote/keeper.h"

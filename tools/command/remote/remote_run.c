@@ -2,7 +2,7 @@
 #include "tools/command/subcommands.h"
 
 #ifdef __linux__
-#include "sim/remote/remote_socket.h"
+#include "sim/testing/protocol/remote_socket.h"
 #include "tools/command/common/file_lock.h"
 #include "tools/command/remote/host_process.h"
 #include "tools/command/remote/host_session.h"

@@ -26,8 +26,8 @@ static const struct command_option winrm_option_table[] = {
     {0}};
 
 #if defined WSFCSIM_WINRM && defined __linux__
-#include "sim/remote/remote_host.h"
-#include "sim/winrm/winrm_listener.h"
+#include "sim/testing/protocol/remote_host.h"
+#include "sim/testing/winrm/winrm_listener.h"
 #include "tools/command/remote/bubblewrap.h"
 #include "tools/command/remote/host_session.h"
 #include "tools/command/remote/winrm_files.h"

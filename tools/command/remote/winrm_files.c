@@ -1,7 +1,7 @@
 #include "tools/command/remote/winrm_files.h"
 
 #ifdef WSFCSIM_WINRM
-#include "sim/remote/remote_host.h"
+#include "sim/testing/protocol/remote_host.h"
 #include "sim/text/json_writer.h"
 #include "tools/command/common/temporary_folder.h"
 #include "tools/command/remote/host_session.h"

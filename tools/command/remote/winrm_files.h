@@ -2,8 +2,8 @@
 #define TOOLS_COMMAND_REMOTE_WINRM_FILES_H
 /* What `wsfcsim winrm` gives to its command: a private folder, and variables that name its files.
  */
+#include "sim/testing/winrm/winrm_secrets.h"
 #include "sim/text/file_identity.h"
-#include "sim/winrm/winrm_secrets.h"
 
 /* Zero at first. */
 struct winrm_files {

@@ -1,9 +1,9 @@
 #include "tools/command/run/connected_run.h"
-#include "sim/remote/remote_connection.h"
-#include "sim/remote/remote_lines.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/lab_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/testing/protocol/remote_connection.h"
+#include "sim/testing/protocol/remote_lines.h"
 #include "tools/command/subcommands.h"
 #include <inttypes.h>
 

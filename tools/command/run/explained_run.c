@@ -1,6 +1,6 @@
 #include "tools/command/run/explained_run.h"
-#include "sim/story/narrator.h"
-#include "sim/story/story_lines.h"
+#include "sim/testing/story/narrator.h"
+#include "sim/testing/story/story_lines.h"
 #include <inttypes.h>
 #include <stdio.h>
 

@@ -1,8 +1,8 @@
 #include "tools/command/run/run_gaps.h"
-#include "sim/labs/lab_description.h"
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/text/terminal_safety.h"
+#include "sim/training/labs/lab_description.h"
 #include "tools/command/subcommands.h"
 #include <stdio.h>
 #include <uv.h>

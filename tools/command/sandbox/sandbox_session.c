@@ -4,7 +4,7 @@
 
 #ifdef __linux__
 #include "sim/pace/pace.h"
-#include "sim/remote/remote_host.h"
+#include "sim/testing/protocol/remote_host.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/remote/host_session.h"

@@ -4,8 +4,8 @@
 #include <assert.h>
 
 #ifdef __linux__
-#include "sim/remote/remote_socket.h"
 #include "sim/scenario/gap_summary.h"
+#include "sim/testing/protocol/remote_socket.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"

@@ -1,5 +1,5 @@
 #include "tools/command/serve/journal_file.h"
-#include "sim/server/journal_entry.h"
+#include "sim/testing/server/journal_entry.h"
 #include "tools/command/common/file_lock.h"
 #include <errno.h>
 #include <string.h>

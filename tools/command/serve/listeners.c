@@ -1,6 +1,6 @@
 #include "tools/command/serve/listeners.h"
-#include "sim/remote/remote_socket.h"
-#include "sim/server/server_link.h"
+#include "sim/testing/protocol/remote_socket.h"
+#include "sim/testing/server/server_link.h"
 #include "tools/command/common/temporary_folder.h"
 #include <stdio.h>
 #include <stdlib.h>

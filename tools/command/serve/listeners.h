@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_SERVE_LISTENERS_H
 #define TOOLS_COMMAND_SERVE_LISTENERS_H
 /* The sockets on which `wsfcsim serve` takes frames: a local one, and TCP with a token. */
-#include "sim/server/server.h"
+#include "sim/testing/server/server.h"
 #include <uv.h>
 
 enum { LISTENER_NAME_SIZE = 4096, LISTENER_ERROR_SIZE = 512 };

@@ -1,9 +1,9 @@
 /* wsfcsim replay: runs the journal of a server again. */
-#include "sim/labs/lab_attempt.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/program_version.h"
-#include "sim/server/journal_replay.h"
+#include "sim/testing/server/journal_replay.h"
+#include "sim/training/labs/lab_attempt.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"

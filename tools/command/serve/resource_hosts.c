@@ -1,6 +1,6 @@
 #include "tools/command/serve/resource_hosts.h"
 #include "model/resources/resource.h"
-#include "sim/remote/dll_message.h"
+#include "sim/testing/protocol/dll_message.h"
 #include "sim/text/file_identity.h"
 #include "sim/text/string_list.h"
 #include "tools/command/subcommands.h"

@@ -4,7 +4,7 @@
 #include "model/state/cluster.h"
 #include "sim/scenario/language/option_table.h"
 #include "sim/scenario/language/words.h"
-#include "sim/server/server_dlls.h"
+#include "sim/testing/server/server_dlls.h"
 #include <uv.h>
 
 struct resource_hosts {

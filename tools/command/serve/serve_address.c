@@ -1,5 +1,5 @@
 #include "tools/command/serve/serve_address.h"
-#include "sim/remote/remote_socket.h"
+#include "sim/testing/protocol/remote_socket.h"
 #include <stdio.h>
 #include <string.h>
 

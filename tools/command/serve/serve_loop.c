@@ -1,6 +1,6 @@
 #include "tools/command/serve/serve_loop.h"
 #include "sim/pace/pace.h"
-#include "sim/server/server_dlls.h"
+#include "sim/testing/server/server_dlls.h"
 #include "sim/text/file_identity.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/wsl_guard.h"

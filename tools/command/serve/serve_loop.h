@@ -1,8 +1,8 @@
 #ifndef TOOLS_COMMAND_SERVE_SERVE_LOOP_H
 #define TOOLS_COMMAND_SERVE_SERVE_LOOP_H
 /* Runs a server until its command ends or a signal arrives. */
-#include "sim/http/http_listener.h"
-#include "sim/server/server.h"
+#include "sim/testing/http/http_listener.h"
+#include "sim/testing/server/server.h"
 #include <uv.h>
 
 struct serve_loop {

@@ -1,8 +1,8 @@
-/* The shell's words for labs. sim/labs does the grading. */
-#include "sim/labs/lab_replay.h"
-#include "sim/remote/remote_lines.h"
+/* The shell's words for labs. sim/training/labs does the grading. */
 #include "sim/scenario/language/program_version.h"
-#include "sim/server/shared_submission.h"
+#include "sim/testing/protocol/remote_lines.h"
+#include "sim/testing/server/shared_submission.h"
+#include "sim/training/labs/lab_replay.h"
 #include "tools/command/common/state_folder.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/lab/built_in_labs.h"

@@ -1,7 +1,5 @@
 /* The lines a shell takes, and how it answers. */
 #include "tools/command/shell/shell.h"
-#include "sim/console/console_help.h"
-#include "sim/remote/remote_lines.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/assertion_note.h"
 #include "sim/scenario/command_help.h"
@@ -10,8 +8,10 @@
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/unrecorded_output.h"
+#include "sim/testing/protocol/remote_lines.h"
 #include "sim/text/json_writer.h"
 #include "sim/text/used_files.h"
+#include "sim/training/console/console_help.h"
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/shell/saved_session.h"

@@ -1,12 +1,12 @@
 #ifndef TOOLS_COMMAND_SHELL_SHELL_H
 #define TOOLS_COMMAND_SHELL_SHELL_H
 /* The shell while it runs; for the files of the shell only. */
-#include "sim/labs/lab_session.h"
-#include "sim/remote/remote_answer.h"
 #include "sim/scenario/completion.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/language/words.h"
 #include "sim/scenario/session.h"
+#include "sim/testing/protocol/remote_answer.h"
+#include "sim/training/labs/lab_session.h"
 
 struct narrator;
 struct typed_text;

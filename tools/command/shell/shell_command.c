@@ -1,10 +1,10 @@
 /* wsfcsim shell: a session at a terminal, or from a pipe. */
-#include "sim/remote/remote_connection.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/session_file.h"
-#include "sim/story/live_story.h"
-#include "sim/story/narrator.h"
+#include "sim/testing/protocol/remote_connection.h"
+#include "sim/testing/story/live_story.h"
+#include "sim/testing/story/narrator.h"
 #include "sim/text/file_text.h"
 #include "tools/command/common/gap_options.h"
 #include "tools/command/common/options.h"

@@ -1,9 +1,9 @@
 /* shell --explain */
-#include "sim/labs/lab_attempt.h"
 #include "sim/scenario/assertion_note.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/session_file.h"
-#include "sim/story/narrator.h"
+#include "sim/testing/story/narrator.h"
+#include "sim/training/labs/lab_attempt.h"
 #include "tools/command/shell/shell.h"
 
 void shell_tell_story(struct shell *shell, bool tells) {

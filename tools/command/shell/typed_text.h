@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_SHELL_TYPED_TEXT_H
 #define TOOLS_COMMAND_SHELL_TYPED_TEXT_H
 /* Collects the lines of the shell's input until they are a complete statement of PowerShell, and
- * runs that through the console (sim/console/console.h).  With --json, every line goes
+ * runs that through the console (sim/training/console/console.h).  With --json, every line goes
  * to shell_line() instead. */
 #include "tools/command/shell/shell.h"
 

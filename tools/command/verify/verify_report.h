@@ -1,8 +1,8 @@
 #ifndef TOOLS_COMMAND_VERIFY_VERIFY_REPORT_H
 #define TOOLS_COMMAND_VERIFY_VERIFY_REPORT_H
 /* The result of the conformance kit as a page and as a JUnit report. */
+#include "sim/testing/verify/verify.h"
 #include "sim/text/output_guard.h"
-#include "sim/verify/verify.h"
 
 /* "agrees", "differs", "not run". */
 const char *verify_outcome_word(enum verify_outcome outcome);

@@ -1,8 +1,8 @@
 #ifndef TOOLS_COMMAND_VERIFY_VERIFY_SUMMARY_H
 #define TOOLS_COMMAND_VERIFY_VERIFY_SUMMARY_H
 /* The main results of the conformance kit, for people and for programs. */
+#include "sim/testing/verify/verify.h"
 #include "sim/text/output_guard.h"
-#include "sim/verify/verify.h"
 
 extern const struct output_kind verify_summary_output;
 

@@ -1,6 +1,6 @@
 #include "tools/command/whatif/overview_output.h"
-#include "sim/planner/question_overview.h"
-#include "sim/planner/report_html.h"
+#include "sim/planning/planner/question_overview.h"
+#include "sim/planning/planner/report_html.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/common/web_page.h"
 #include "tools/command/subcommands.h"

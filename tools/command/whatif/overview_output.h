@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_WHATIF_OVERVIEW_OUTPUT_H
 #define TOOLS_COMMAND_WHATIF_OVERVIEW_OUTPUT_H
 /* The two ways to one report on all questions.  Both functions return an exit code. */
-#include "sim/planner/short_question.h"
+#include "sim/planning/planner/short_question.h"
 #include "tools/command/whatif/study_runner.h"
 
 /* --all: prints each answer when it is found, and writes the report with --out. */

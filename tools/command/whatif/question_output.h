@@ -1,8 +1,9 @@
 #ifndef TOOLS_COMMAND_WHATIF_QUESTION_OUTPUT_H
 #define TOOLS_COMMAND_WHATIF_QUESTION_OUTPUT_H
-/* Prints what sim/planner makes of a built-in question.  The functions return an exit code. */
-#include "sim/planner/short_question.h"
-#include "sim/whatif/verdict.h"
+/* Prints what sim/planning/planner makes of a built-in question.  The functions return an exit
+ * code. */
+#include "sim/planning/planner/short_question.h"
+#include "sim/planning/whatif/verdict.h"
 #include "tools/command/whatif/study_runner.h"
 
 /* Builds the study of --lose, --patch or --year, and prints it with --study. */

@@ -1,5 +1,5 @@
 #include "tools/command/whatif/question_report.h"
-#include "sim/planner/report_page.h"
+#include "sim/planning/planner/report_page.h"
 #include "sim/scenario/language/quoting.h"
 #include <inttypes.h>
 #include <stdlib.h>

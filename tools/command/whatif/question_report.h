@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_WHATIF_QUESTION_REPORT_H
 #define TOOLS_COMMAND_WHATIF_QUESTION_REPORT_H
 /* report.html for built-in questions, with today's date and the files of the command line. */
-#include "sim/planner/cluster_report.h"
+#include "sim/planning/planner/cluster_report.h"
 #include "tools/command/whatif/study_runner.h"
 
 /* `version` is that of the program that found the answers. */

@@ -2,7 +2,7 @@
 #define TOOLS_COMMAND_WHATIF_STUDY_FOLDER_H
 /* Writes the result folder or a shard folder of a study.  Functions that return int print their
  * own error message and return an exit code. */
-#include "sim/planner/question_overview.h"
+#include "sim/planning/planner/question_overview.h"
 #include "tools/command/whatif/study_runner.h"
 
 enum { STUDY_PATH_ROOM = 4096 };

@@ -3,7 +3,7 @@
 /* --precision adds trials until the interval of the headline measure is narrow enough.  It is
  * checked after 200, 400, 800, ... trials.  Stopping on width, never on significance, preserves
  * the 95 % confidence level. */
-#include "sim/whatif/findings.h"
+#include "sim/planning/whatif/findings.h"
 
 /* The number of trials at the next check; `trials` itself if the limit is reached. */
 size_t study_precision_next(size_t trials);

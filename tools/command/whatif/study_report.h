@@ -1,7 +1,7 @@
 #ifndef TOOLS_COMMAND_WHATIF_STUDY_REPORT_H
 #define TOOLS_COMMAND_WHATIF_STUDY_REPORT_H
 /* Prints and writes the results of a finished study.  Both functions return an exit code. */
-#include "sim/whatif/findings.h"
+#include "sim/planning/whatif/findings.h"
 #include "tools/command/whatif/study_runner.h"
 
 /* After an interruption, reports only the trials that every arm has run.  `study` is the user's own

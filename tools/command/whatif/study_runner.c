@@ -1,7 +1,7 @@
 #include "tools/command/whatif/study_runner.h"
+#include "sim/planning/whatif/shard.h"
 #include "sim/requests/world.h"
 #include "sim/scenario/language/other_release.h"
-#include "sim/whatif/shard.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/temporary_folder.h"
 #include "tools/command/subcommands.h"

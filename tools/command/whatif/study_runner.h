@@ -1,8 +1,8 @@
 #ifndef TOOLS_COMMAND_WHATIF_STUDY_RUNNER_H
 #define TOOLS_COMMAND_WHATIF_STUDY_RUNNER_H
 /* Runs a study, in this process or in parallel jobs, and reports its results. */
+#include "sim/planning/whatif/findings.h"
 #include "sim/text/string_list.h"
-#include "sim/whatif/findings.h"
 
 struct study_order {
   char **passed_on; /* arguments that define the study, for jobs and replay commands */

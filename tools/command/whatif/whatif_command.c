@@ -1,8 +1,8 @@
 /* wsfcsim whatif: studies. */
-#include "sim/planner/planning_question.h"
+#include "sim/planning/planner/planning_question.h"
+#include "sim/planning/whatif/shard.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
 #include "sim/scenario/language/quantity.h"
-#include "sim/whatif/shard.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/options.h"
 #include "tools/command/common/saved_scenario.h"

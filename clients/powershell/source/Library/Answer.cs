@@ -1,4 +1,4 @@
-// The library's answer to a line of the scenario language.  sim/library/wsfcsim.h describes its JSON.
+// The library's answer to a line of the scenario language.  sim/testing/library/wsfcsim.h describes its JSON.
 #nullable enable
 using System;
 using System.Collections.Generic;

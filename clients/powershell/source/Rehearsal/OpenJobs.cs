@@ -1,5 +1,5 @@
 // Tells a rehearsal whether a script has waited for those jobs of -AsJob that are finished at once here. That hides
-// the mistake of a script that does not wait (sim/rehearsal/rehearsal_steps.h).
+// the mistake of a script that does not wait (sim/testing/rehearsal/rehearsal_steps.h).
 #nullable enable
 using System;
 using System.Linq;

@@ -1,5 +1,5 @@
 // Prepares PowerShell for `wsfcsim rehearse`, and tells that program what only PowerShell can know
-// (sim/rehearsal/script_facts.h).
+// (sim/testing/rehearsal/script_facts.h).
 #nullable enable
 using System;
 using System.Collections.Concurrent;

@@ -1,5 +1,5 @@
 // Finds the commands in a script's text that act on nodes. The rehearsal compares them with what has happened
-// (sim/rehearsal/rehearsal_acts.h).
+// (sim/testing/rehearsal/rehearsal_acts.h).
 #nullable enable
 using System;
 using System.Collections.Generic;

@@ -1,5 +1,5 @@
 // Keeps a script in WSL from starting a real program of Windows by its path. wsfcsim has already taken these programs
-// out of PATH, and sim/remote/windows_programs.c says which they are.
+// out of PATH, and sim/testing/protocol/windows_programs.c says which they are.
 #nullable enable
 using System;
 using System.Collections;

@@ -28,7 +28,7 @@ export interface Column {
   meaning: string | null;
 }
 
-/** A file or a sheet. sim/estate/table_list.c writes it. */
+/** A file or a sheet. sim/planning/import/table_list.c writes it. */
 export interface Table {
   name: string;
   /** The name of the file that holds it. */

@@ -1,6 +1,6 @@
 // The planner page. The simulator writes the report; this page has no rule and no calculation.
 import { render } from 'preact';
-import '../../../../sim/planner/report.css';
+import '../../../../sim/planning/planner/report.css';
 import { ManualLink } from '../parts/manual_link';
 import { download } from '../state/download';
 import '../style/colours.css';
@@ -136,7 +136,7 @@ function Result() {
       ))}
       {isUnsettled.value && <Reading />}
       {shown !== undefined && (
-        // eslint-disable-next-line no-restricted-syntax -- sim/planner has escaped all text, as in report.html
+        // eslint-disable-next-line no-restricted-syntax -- sim/planning/planner has escaped all text, as in report.html
         <div class="paper" dangerouslySetInnerHTML={{ __html: reportInPageWords(shown.article) }} />
       )}
     </>

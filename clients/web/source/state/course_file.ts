@@ -1,4 +1,4 @@
-// One file with the submissions for several labs. sim/labs/course_submission.c reads it.
+// One file with the submissions for several labs. sim/training/labs/course_submission.c reads it.
 import type { Attempt, Source } from '../connection';
 import { errorText } from '../format';
 import { isExam } from './exam';

@@ -24,7 +24,7 @@ export const shownForm = signal<Form | undefined>(undefined);
 /** False if the object no longer offers the form, for example because the cluster has stopped. */
 export const formIsOffered = computed(() => frame.value?.form?.name === openedForm.value?.name);
 
-/** See sim/dashboard/form.h. The text is one that the simulator can repeat exactly. */
+/** See sim/training/dashboard/form.h. The text is one that the simulator can repeat exactly. */
 function requestOf({ name, given }: OpenForm): string {
   const lines = [...given].flatMap(([key, values]) =>
     (values.length > 0 ? values : ['']).map((value) => `${key}=${value.replace(/[\0\n]/g, '\t')}`),

@@ -1,4 +1,4 @@
-// The part of sim/whatif/summary.c's output that the page reads.  Times are in hours.
+// The part of sim/planning/whatif/summary.c's output that the page reads.  Times are in hours.
 
 /** The names of the embedded Vega files, or null without Vega.  Written by tools/build/study_page.cmake. */
 declare const vegaModules: string[] | null;

@@ -1,7 +1,0 @@
-#ifndef SIM_LIBRARY_ASSERTED_LINES_H
-#define SIM_LIBRARY_ASSERTED_LINES_H
-
-/* Sets the text that WsfcsimReason() returns to this thread. */
-void asserted_lines_set_reason(const char *why);
-
-#endif

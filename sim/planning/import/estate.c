@@ -1,0 +1,195 @@
+#include "sim/planning/import/estate.h"
+#include "model/storage/pool.h"
+#include "sim/planning/import/estate_rows.h"
+#include "sim/planning/import/inventory/inventory_import.h"
+#include "sim/planning/import/inventory/inventory_tables.h"
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+static bool allocate(struct estate_reading *reading) {
+  struct estate *estate = reading->estate;
+  size_t rows = 0;
+  reading->sources = calloc(estate->file_count + 1, sizeof *reading->sources);
+  bool ok = reading->sources != NULL;
+  for (size_t i = 0; reading->sources != NULL && i < estate->file_count; i++) {
+    reading->sources[i].file = &estate->files[i];
+    reading->sources[i].use = TABLE_UNSEEN;
+    reading->sources[i].skipped = calloc(estate->files[i].row_count + 1, sizeof(bool));
+    ok = ok && reading->sources[i].skipped != NULL;
+    rows += estate->files[i].row_count;
+  }
+  estate->machines = calloc((rows < VMS_MAX ? rows : VMS_MAX) + 1, sizeof *estate->machines);
+  return (ok && estate->machines != NULL) || estate_fail(estate, "out of memory");
+}
+
+/* A rule matters if any VM has one, and a priority if two VMs have different ones. */
+static void guess_unread_column(struct estate_reading *reading, enum estate_rows rows,
+                                enum estate_field field) {
+  char usual[PLANNER_VALUE_ROOM] = "", value[PLANNER_VALUE_ROOM];
+  for (struct estate_row row = {.reading = reading}; estate_next_row(&row, rows);) {
+    estate_field(&row, field, value);
+    if (field == FIELD_RESTART_PRIORITY && usual[0] == '\0')
+      memcpy(usual, value, sizeof usual);
+    if (value[0] == '\0' || strcmp(value, usual) == 0 ||
+        strncmp(value, "System.", strlen("System.")) == 0)
+      continue; /* Export-Csv writes the type of a list, even of an empty one */
+    const struct planner_file *file = row.source->file;
+    estate_guess_about(reading->estate,
+                       field == FIELD_RULES ? GUESSED_RULES : GUESSED_RESTART_PRIORITY, "%s",
+                       file->format->column(file, row.source->columns.field[field].column));
+    return;
+  }
+}
+
+static bool take_rows(struct estate_reading *reading) {
+  if (!allocate(reading))
+    return false;
+  bool ok = estate_understand_files(reading) && estate_choose_cluster(reading);
+  if (ok) {
+    estate_compare_rivals(reading);
+    ok = estate_take_hosts(reading) && estate_take_machines(reading) &&
+         estate_take_groups(reading) && estate_check_nodes(reading);
+  }
+  if (ok) {
+    guess_unread_column(reading, ROWS_MACHINES, FIELD_RULES);
+    guess_unread_column(reading, ROWS_GROUPS, FIELD_RULES);
+    guess_unread_column(reading, ROWS_MACHINES, FIELD_RESTART_PRIORITY);
+    estate_doubt_unread_sizes(reading);
+    estate_doubt_unread_trouble(reading);
+    estate_doubt_refuting_columns(reading);
+    estate_convert(reading);
+    estate_doubt_unused_columns(reading);
+  }
+  return estate_report_faults(reading) && ok;
+}
+
+static void note_unclustered(struct estate *estate) {
+  struct string_list names = {0};
+  for (size_t i = 0; i < estate->machine_count; i++)
+    if (!estate->machines[i].clustered)
+      string_list_add(&names, estate->machines[i].name);
+  estate_note_names(estate, "VMs that are not clustered", &names);
+  string_list_free(&names);
+}
+
+static bool is_priority(uint64_t number) {
+  return number == ESTATE_UNSAID || (number % PRIORITY_LOW == 0 && number <= PRIORITY_HIGH);
+}
+
+/* A column called Priority may be a ranking of the planner's own, such as 0 to 5.  Its 0 then does
+ * not mean No Auto Start. */
+static void drop_unknown_priorities(struct estate *estate) {
+  struct estate_machine *machines = estate->machines, *end = machines + estate->machine_count;
+  struct string_list names = {0};
+  for (const struct estate_machine *odd = machines; odd < end; odd++) {
+    if (is_priority(odd->priority))
+      continue;
+    for (struct estate_machine *machine = machines; machine < end; machine++)
+      if (machine->priority != ESTATE_UNSAID && machine->priority_file == odd->priority_file) {
+        machine->priority = ESTATE_UNSAID;
+        string_list_add(&names, machine->name);
+      }
+  }
+  estate->guesses[GUESSED_PRIORITY] = estate_note_names(
+      estate,
+      "VMs whose priority is ignored because its column has other numbers than 0, 1000, 2000 and "
+      "3000",
+      &names);
+  string_list_free(&names);
+}
+
+bool estate_has_spaces_direct(const struct estate_options *options, bool stated) {
+  return options->storage != NULL ? object_name_is(options->storage, "s2d") : stated;
+}
+
+/* Hosts that only stand in for new ones get no pool. */
+static bool assume_pool(struct estate *estate) {
+  estate->pool_assumed = estate_has_spaces_direct(estate->options, estate->pool_assumed);
+  if (!estate->pool_assumed || estate->options->vms_only ||
+      (estate->host_count >= 2 && estate->host_count <= POOL_NODES_MAX))
+    return true;
+  text_format(&estate->error,
+              "Storage Spaces Direct: expected 2 to %d hosts, but the files have %zu",
+              POOL_NODES_MAX, estate->host_count);
+  return false;
+}
+
+static bool take_files(struct estate *estate) {
+  struct estate_reading reading = {.estate = estate};
+  bool ok = take_rows(&reading);
+  if (ok)
+    drop_unknown_priorities(estate);
+  ok = ok && estate_sort_hosts(estate) && estate_complete_hosts(estate) &&
+       estate_take_domains(&reading) && estate_sort(estate) && estate_fit(estate) &&
+       assume_pool(estate);
+  if (ok) {
+    estate_take_load(&reading);
+    note_unclustered(estate);
+  }
+  if (reading.sources != NULL)
+    estate_list_tables(estate, reading.sources);
+  for (size_t i = 0; reading.sources != NULL && i < estate->file_count; i++) {
+    free(reading.sources[i].skipped);
+    free(reading.sources[i].rivals);
+  }
+  free(reading.sources);
+  free(reading.hosts);
+  free(reading.machines);
+  name_index_free(&reading.machine_names);
+  return ok;
+}
+
+bool estate_take(struct estate *estate, struct planner_file *files, size_t count,
+                 const struct estate_options *options) {
+  assert(files != NULL && options != NULL);
+  *estate = (struct estate){.options = options, .files = files, .file_count = count};
+  return take_files(estate);
+}
+
+bool estate_read(struct estate *estate, const char *const *paths, size_t count,
+                 const struct estate_options *options) {
+  struct planner_files files = {.meanings = &options->columns, .kinds = &options->tables};
+  bool ok = true;
+  *estate = (struct estate){.options = options};
+  bool copies_inventory = !options->place && !options->vms_only;
+  if (copies_inventory && inventory_is_among(paths, count))
+    return inventory_import(estate, paths, count);
+  for (size_t i = 0; ok && i < count; i++)
+    ok = !copies_inventory && inventory_is(paths[i])
+             ? inventory_tables_open(&files, paths[i], estate)
+             : planner_files_open(&files, paths[i], &estate->notes, &estate->error);
+  estate->files = files.items;
+  estate->file_count = files.count;
+  return ok && take_files(estate);
+}
+
+uint64_t estate_disk_space(const struct estate *estate) {
+  uint64_t sum = 0;
+  for (size_t i = 0; i < estate->machine_count; i++) {
+    if (estate->machines[i].disk == ESTATE_UNSAID)
+      return 0;
+    sum += estate->machines[i].disk;
+  }
+  return sum;
+}
+
+void estate_free(struct estate *estate) {
+  for (size_t i = 0; i < estate->file_count; i++)
+    planner_file_close(&estate->files[i]);
+  free(estate->files);
+  free(estate->machines);
+  free(estate->domains);
+  name_index_free(&estate->machine_names);
+  string_list_free(&estate->clusters);
+  string_list_free(&estate->turned_off);
+  string_list_free(&estate->left_out);
+  string_list_free(&estate->left_out_running);
+  text_free(&estate->scenario);
+  text_free(&estate->assumptions);
+  text_free(&estate->doubts);
+  text_free(&estate->tables);
+  text_free(&estate->notes);
+  text_free(&estate->error);
+  *estate = (struct estate){0};
+}

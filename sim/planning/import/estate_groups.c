@@ -1,0 +1,246 @@
+/* Matches the roles exported by Get-ClusterGroup to VMs. */
+#include "sim/planning/import/estate_rows.h"
+#include "sim/planning/import/host_names.h"
+#include "sim/planning/import/machine_rows.h"
+#include "sim/planning/tables/header.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* As for header_contains(). */
+#define NAMES_OF_CORE_GROUPS                                                                       \
+  "^clustergr ^groupeducluster ^availablestorage$ ^verfugbarerspeicher$ ^stockagedisponible$ "     \
+  "^sddcgroup$"
+
+/* The rows that get a note. */
+struct group_remarks {
+  struct string_list others, without_machine, elsewhere, of_unknown_type;
+};
+
+struct listed_role {
+  struct estate_row row; /* one that names its owner, if any does; no source if it has no row */
+  struct stated_facts facts;
+};
+
+void estate_name_machine_of_role(char name[PLANNER_VALUE_ROOM]) {
+  static const char before[] = "SCVMM ", after[] = " Resources";
+  size_t length = strlen(name), rest = sizeof before + sizeof after - 2;
+  if (length <= rest || strncmp(name, before, sizeof before - 1) != 0 ||
+      strcmp(name + length - (sizeof after - 1), after) != 0)
+    return;
+  memmove(name, name + sizeof before - 1, length - rest);
+  name[length - rest] = '\0';
+}
+
+/* Of VMs with one name, such as a VM and its replica, the role has the one on its owner. */
+static const struct listed_machine *find_machine(const struct estate_row *row,
+                                                 char name[PLANNER_VALUE_ROOM]) {
+  const struct estate_reading *reading = row->reading;
+  const struct listed_machine *found = NULL;
+  char owner[PLANNER_VALUE_ROOM], host[PLANNER_VALUE_ROOM];
+  if (name_index_find(&reading->machine_names, name) == NAME_INDEX_NONE)
+    estate_name_machine_of_role(name);
+  estate_field(row, FIELD_HOST, owner);
+  size_t named = name_index_find(&reading->estate->machine_names, name);
+  for (size_t i = name_index_find(&reading->machine_names, name); i != NAME_INDEX_NONE;
+       i = reading->machines[i].namesake) {
+    const struct listed_machine *listed = &reading->machines[i];
+    if (listed->built == NAME_INDEX_NONE)
+      continue;
+    estate_field(&listed->host_row, FIELD_HOST, host);
+    bool is_on_owner = host_name_resembles(host, owner);
+    if (is_on_owner && listed->built == named)
+      return listed;
+    found = is_on_owner || (found == NULL && listed->built == named) ? listed : found;
+  }
+  return found;
+}
+
+static bool role_has_failed(const struct estate_row *row) {
+  char word[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_STATE, word);
+  return cell_word_is(WORD_FAILED, word);
+}
+
+/* Get-VM cannot list the VMs of a host that is down. */
+static void take_role_without_machine(const struct estate_row *row, const char *name,
+                                      bool is_machine, struct group_remarks *remarks) {
+  struct estate *estate = row->reading->estate;
+  uint64_t power = MACHINE_RUNNING;
+  string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
+  if (is_machine && !estate_lists_name(&estate->left_out, name)) {
+    (void)estate_word(row, FIELD_STATE, WORD_STATE, &power);
+    estate_leave_out(estate, name, power == MACHINE_OFF, role_has_failed(row));
+  } else if (is_machine && estate_failed_role_counts(estate, role_has_failed(row)) &&
+             !estate_lists_name(&estate->left_out_running, name)) {
+    string_list_add(&estate->left_out_running, name);
+  }
+}
+
+/* Only Online and Offline say whether the VM runs.  A paused VM has a role that is online. */
+static void compare_with_machine(const struct estate_row *row,
+                                 const struct listed_machine *listed) {
+  const struct stated_fact *clustered = facts_find(&listed->facts, FIELD_CLUSTERED);
+  const struct stated_fact *state = facts_find(&listed->facts, FIELD_STATE);
+  char word[PLANNER_VALUE_ROOM];
+  uint64_t power = ESTATE_UNSAID;
+  estate_field(row, FIELD_STATE, word);
+  if (clustered != NULL && clustered->value == 0)
+    estate_disagree(row->reading, clustered->cell, estate_cell_of(row, FIELD_NAME), listed->name);
+  if (state != NULL && !count_read(word, &power) && !cell_word_is(WORD_PARTIAL, word) &&
+      cell_word_find(WORD_STATE, word, &power) && power != ESTATE_UNSAID &&
+      (power == MACHINE_OFF) != (state->value == MACHINE_OFF))
+    estate_disagree(row->reading, state->cell, estate_cell_of(row, FIELD_STATE), listed->name);
+}
+
+static struct stated_facts read_role(const struct estate_row *row, bool needs_state) {
+  struct stated_facts facts = {0};
+  uint64_t power = ESTATE_UNSAID, priority = ESTATE_UNSAID, failback = ESTATE_UNSAID;
+  uint64_t threshold = ESTATE_UNSAID, period = ESTATE_UNSAID;
+  char owner[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_HOST, owner);
+  host_name_shorten(owner);
+  facts_add(&facts, row, FIELD_HOST, owner[0] == '\0' ? ESTATE_UNSAID : object_name_hash(owner));
+  if (needs_state && estate_word(row, FIELD_STATE, WORD_STATE, &power))
+    facts_add(&facts, row, FIELD_STATE, power);
+  (void)estate_word(row, FIELD_PRIORITY, WORD_PRIORITY, &priority);
+  (void)estate_word(row, FIELD_FAILBACK, WORD_FAILBACK, &failback);
+  (void)estate_count(row, FIELD_THRESHOLD, UINT32_MAX, &threshold);
+  (void)estate_count(row, FIELD_PERIOD, UINT32_MAX, &period);
+  facts_add(&facts, row, FIELD_PRIORITY, priority);
+  facts_add(&facts, row, FIELD_FAILBACK, failback);
+  facts_add(&facts, row, FIELD_THRESHOLD, threshold);
+  facts_add(&facts, row, FIELD_PERIOD, period);
+  return facts;
+}
+
+/* Failover Cluster Manager shows a column Type.  Other lists have one too, so unlike GroupType it
+ * only tells what a role without a listed VM is. */
+static void read_shown_type(const struct estate_row *row, char type[PLANNER_VALUE_ROOM]) {
+  const struct planner_file *file = row->source->file;
+  for (size_t column = 0; column < file->column_count; column++)
+    if (header_contains(file->format->column(file, column), "^type$ ^typ$"))
+      planner_file_value(file, row->index, column, type);
+}
+
+/* For a list without GroupType.  Returns true if the role has to count as a VM. */
+static bool judge_role_without_type(const struct estate_row *row, const char *name,
+                                    struct group_remarks *remarks) {
+  const struct estate *estate = row->reading->estate;
+  char type[PLANNER_VALUE_ROOM] = "", state[PLANNER_VALUE_ROOM];
+  uint64_t power = MACHINE_RUNNING;
+  read_shown_type(row, type);
+  if (header_contains(type, "virtu") || estate_failed_role_counts(estate, role_has_failed(row)))
+    return true;
+  estate_field(row, FIELD_STATE, state);
+  if (!count_read(state, &(uint64_t){0}))
+    (void)cell_word_find(WORD_STATE, state, &power);
+  if (type[0] == '\0' && power != MACHINE_OFF && !header_contains(name, NAMES_OF_CORE_GROUPS) &&
+      !estate_lists_name(&estate->left_out, name))
+    string_list_add(&remarks->of_unknown_type, name);
+  return false;
+}
+
+static void take_group(const struct estate_row *row, struct listed_role *roles,
+                       struct group_remarks *remarks) {
+  struct estate *estate = row->reading->estate;
+  char name[PLANNER_VALUE_ROOM], type[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_NAME, name);
+  estate_field(row, FIELD_TYPE, type);
+  bool is_machine =
+      strcmp(header_letters(type).letters, "virtualmachine") == 0 || strcmp(type, "111") == 0;
+  const struct listed_machine *listed =
+      type[0] == '\0' || is_machine ? find_machine(row, name) : NULL;
+  if (listed == NULL) {
+    is_machine = type[0] == '\0' ? judge_role_without_type(row, name, remarks) : is_machine;
+    take_role_without_machine(row, name, is_machine, remarks);
+    return;
+  }
+  struct estate_machine *machine = &estate->machines[listed->built];
+  struct listed_role *role = &roles[listed->built];
+  const struct stated_facts facts = read_role(row, !machine->power_said);
+  struct contradiction found;
+  compare_with_machine(row, listed);
+  if (facts_contradict(&role->facts, &facts, &found))
+    estate_disagree(row->reading, found.cell, found.other, name);
+  if (facts_find(&role->facts, FIELD_HOST) == NULL)
+    role->row = *row;
+  facts_join(&role->facts, &facts, ROUNDING_UP);
+  machine->has_failed = machine->has_failed || role_has_failed(row);
+}
+
+static void take_owner(const struct estate_row *row, struct estate_machine *machine,
+                       struct group_remarks *remarks) {
+  const struct estate *estate = row->reading->estate;
+  char owner[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_HOST, owner);
+  if (owner[0] == '\0' || estate_places(estate->options))
+    return;
+  if (machine->host == NAME_INDEX_NONE)
+    machine->host = estate_host_of(row);
+  else if (!host_name_resembles(estate->hosts[machine->host].listed, owner))
+    string_list_add(&remarks->elsewhere, machine->name);
+}
+
+static void apply_role(const struct listed_role *role, struct estate_machine *machine,
+                       struct group_remarks *remarks) {
+  const struct stated_facts *facts = &role->facts;
+  const struct stated_fact *priority = facts_find(facts, FIELD_PRIORITY);
+  take_owner(&role->row, machine, remarks);
+  machine->power = (enum machine_power)facts_value(facts, FIELD_STATE, machine->power);
+  machine->power_said = machine->power_said || facts_find(facts, FIELD_STATE) != NULL;
+  if (priority != NULL) {
+    machine->priority = priority->value;
+    machine->priority_file = (size_t)(priority->cell.source - role->row.reading->sources);
+  }
+  machine->failback = facts_value(facts, FIELD_FAILBACK, ESTATE_UNSAID);
+  machine->threshold = facts_value(facts, FIELD_THRESHOLD, ESTATE_UNSAID);
+  machine->period = facts_value(facts, FIELD_PERIOD, ESTATE_UNSAID);
+}
+
+/* A role can have another name than its VM, so the lack of one is only a sign. */
+static void apply_roles(struct estate_reading *reading, const struct listed_role *roles,
+                        struct group_remarks *remarks) {
+  struct string_list without_role = {0};
+  for (const struct listed_machine *listed = reading->machines;
+       listed < reading->machines + reading->machine_count; listed++) {
+    if (listed->built == NAME_INDEX_NONE)
+      continue;
+    struct estate_machine *machine = &reading->estate->machines[listed->built];
+    if (roles[listed->built].row.source != NULL) {
+      apply_role(&roles[listed->built], machine, remarks);
+    } else if (facts_find(&listed->facts, FIELD_CLUSTERED) == NULL) {
+      machine->clustered = false;
+      string_list_add(&without_role, machine->name);
+    }
+  }
+  estate_guess_about_names(reading->estate, GUESSED_NO_ROLE, &without_role);
+  string_list_free(&without_role);
+}
+
+bool estate_take_groups(struct estate_reading *reading) {
+  struct estate *estate = reading->estate;
+  struct group_remarks remarks = {0};
+  struct estate_row row = {.reading = reading};
+  if (!estate_next_row(&row, ROWS_GROUPS))
+    return true;
+  struct listed_role *roles = calloc(estate->machine_count + 1, sizeof *roles);
+  if (roles == NULL)
+    return estate_fail(estate, "out of memory");
+  do
+    take_group(&row, roles, &remarks);
+  while (estate_next_row(&row, ROWS_GROUPS));
+  apply_roles(reading, roles, &remarks);
+  free(roles);
+  estate_note_names(estate, "skipped groups without a VM", &remarks.others);
+  estate_note_names(estate, "skipped roles whose VM has no known memory size",
+                    &remarks.without_machine);
+  estate->guesses[GUESSED_OWNER] = estate_note_names(
+      estate, "roles whose owner differs from the host in the VM file (that host is used)",
+      &remarks.elsewhere);
+  estate_guess_about_names(estate, GUESSED_UNLISTED, &remarks.of_unknown_type);
+  string_list_free(&remarks.of_unknown_type);
+  string_list_free(&remarks.others);
+  string_list_free(&remarks.without_machine);
+  string_list_free(&remarks.elsewhere);
+  return true;
+}

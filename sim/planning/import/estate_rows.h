@@ -1,0 +1,248 @@
+#ifndef SIM_PLANNING_IMPORT_ESTATE_ROWS_H
+#define SIM_PLANNING_IMPORT_ESTATE_ROWS_H
+/* The steps from files to an estate, and their access to cells.  Internal to sim/planning/import.
+ */
+#include "sim/planning/import/cell_words.h"
+#include "sim/planning/import/columns.h"
+#include "sim/planning/import/estate.h"
+#include "sim/planning/import/sizes.h"
+
+enum table_use {
+  TABLE_READ,
+  TABLE_OF_OTHERS, /* it lists volumes, applications or the like */
+  TABLE_UNKNOWN,   /* a sheet that is not understood, beside one that is */
+  TABLE_UNSEEN     /* it is left out, or has an error */
+};
+
+/* A file, and how it is read. */
+struct estate_source {
+  const struct planner_file *file;
+  enum table_use use;
+  struct estate_columns columns;          /* of a table that is not read, `rows` is ROWS_COUNT */
+  struct size_reading sizes[FIELD_COUNT]; /* of those fields that are sizes */
+  struct rival_column *rivals;
+  size_t rival_count;
+  bool *skipped; /* for each row: totals, templates, other clusters */
+};
+
+struct estate_cell {
+  const struct estate_source *source;
+  size_t row, column;
+};
+
+enum { BAD_CELLS_MAX = 200 }; /* that are listed; the rest is counted */
+
+/* A fault in a cell.  Rows with the same value and the same fault share one.  So do the rows in
+ * which two columns disagree. */
+struct bad_cell {
+  struct estate_cell cell, other; /* `other` has a source if it disagrees with `cell` */
+  size_t repeats;
+  struct text message; /* "State 'x': expected ..." */
+};
+
+struct estate_reading {
+  struct estate *estate;
+  struct estate_source *sources; /* one for each of estate->files */
+  struct listed_host *hosts;     /* see host_rows.h */
+  size_t host_count;
+  struct listed_machine *machines; /* see machine_rows.h */
+  size_t machine_count;
+  struct name_index machine_names; /* as they are listed; the first of `machines` with each name */
+  struct bad_cell bad_cells[BAD_CELLS_MAX];
+  size_t bad_count, bad_unlisted;
+};
+
+struct estate_row {
+  struct estate_reading *reading;
+  const struct estate_source *source;
+  size_t index;
+};
+
+/* --- cells --- */
+
+/* Moves to the next row of this kind that is not skipped.  Begin with only `reading` set. */
+bool estate_next_row(struct estate_row *row, enum estate_rows rows);
+
+bool estate_has(const struct estate_row *row, enum estate_field field);
+
+/* Copies a trimmed field; "" if it is absent.  Except in names, "n/a" and the like are "" too. */
+void estate_field(const struct estate_row *row, enum estate_field field,
+                  char value[PLANNER_VALUE_ROOM]);
+
+/* The cell of a field; its column is COLUMN_NONE if the table has none. */
+struct estate_cell estate_cell_of(const struct estate_row *row, enum estate_field field);
+
+/* The field for which a column is read or compared, or FIELD_NONE. */
+enum estate_field estate_field_in(const struct estate_source *source, size_t column);
+
+/* Of two rows about one object, whether the first has more for the checks that read only one. */
+bool estate_row_tells_more(const struct estate_row *row, const struct estate_row *other);
+
+/* The row's table as a member of a set.  From the 65th, tables share their bits. */
+uint64_t estate_table_bit(const struct estate_row *row);
+
+/* The number of rows in the tables of this kind, including skipped ones. */
+size_t estate_count_rows(const struct estate_reading *reading, enum estate_rows rows);
+
+/* These leave the result unchanged if the field is empty or wrong, and return false if it is
+ * wrong. */
+bool estate_count(const struct estate_row *row, enum estate_field field, uint64_t most,
+                  uint64_t *count);
+bool estate_size(const struct estate_row *row, enum estate_field field, uint64_t *bytes);
+bool estate_boolean(const struct estate_row *row, enum estate_field field, bool *value);
+/* A word of this kind; for a priority or failback type also a number. */
+bool estate_word(const struct estate_row *row, enum estate_field field, enum word_kind kind,
+                 uint64_t *value);
+
+/* A small count in a column that the import can do without; 0 if the cell has anything else. */
+uint64_t estate_optional_count(const struct estate_row *row, enum estate_field field);
+/* The same for a whole number of any size. */
+uint64_t estate_optional_number(const struct estate_row *row, enum estate_field field);
+
+/* A size in such a column, or `otherwise` if the cell has anything else. */
+uint64_t estate_optional_size(const struct estate_row *row, enum estate_field field,
+                              uint64_t otherwise);
+
+/* Adds the note "WHAT: A, B, C and 2 more", unless the list is empty.  Returns its length. */
+size_t estate_note_names(struct estate *estate, const char *what, const struct string_list *names);
+
+/* --- faults --- */
+
+/* Records a fault of a cell, and returns false.  Reading continues, so that users can correct all
+ * rows at once. */
+bool estate_wrong(const struct estate_row *row, enum estate_field field, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* The same for a word that is not known, with the advice to ignore its column. */
+void estate_unknown_word(struct estate_reading *reading, struct estate_cell cell,
+                         const char *expected);
+
+/* Records that two cells contradict each other about the VM or host `name`. */
+void estate_disagree(struct estate_reading *reading, struct estate_cell cell,
+                     struct estate_cell other, const char *name);
+
+/* Records that a host without a clustered VM is not in another list of the same hosts. */
+void estate_miss_row(struct estate_reading *reading, struct estate_cell cell,
+                     const struct estate_source *other);
+
+/* Moves the recorded faults to estate->error.  Returns true if there are none. */
+bool estate_report_faults(struct estate_reading *reading);
+
+/* Adds a line about a table to estate->error. */
+void estate_blame(struct estate *estate, const struct planner_file *file, const char *line);
+
+/* Sets estate->error and returns false. */
+bool estate_fail(struct estate *estate, const char *message);
+
+/* --- the steps, in their order.  One that returns false has set estate->error. --- */
+
+/* Decides what each file lists, and in which units. */
+bool estate_understand_files(struct estate_reading *reading);
+
+/* These are parts of estate_understand_files().  The first one leaves the tables that it refuses
+ * unread, so that the others can still be shown. */
+bool estate_find_kinds(struct estate_reading *reading);
+bool estate_find_rivals(struct estate_source *source);
+
+/* Fills estate->tables. */
+void estate_list_tables(struct estate *estate, const struct estate_source *sources);
+
+/* The number of rows that are read. */
+size_t estate_rows_read(const struct estate_source *source);
+
+/* Skips totals, footers and repeated headers; a part of estate_understand_files(). */
+void estate_skip_summaries(struct estate_reading *reading, struct estate_source *source);
+
+/* Skips the rows of other clusters, and names the cluster. */
+bool estate_choose_cluster(struct estate_reading *reading);
+
+/* Records a fault where two columns of a table disagree. */
+void estate_compare_rivals(struct estate_reading *reading);
+
+bool estate_take_hosts(struct estate_reading *reading);
+bool estate_take_machines(struct estate_reading *reading);
+bool estate_take_groups(struct estate_reading *reading);
+
+/* Refuses or doubts the rows of hosts that nothing shows to be nodes. */
+bool estate_check_nodes(struct estate_reading *reading);
+
+/* Adds a doubt for each host that counts as up, although what is not read calls it down. */
+void estate_doubt_unread_trouble(struct estate_reading *reading);
+
+/* Adds a doubt for each table or column that is not read, but suggests more VMs or smaller hosts.
+ */
+void estate_doubt_unread_sizes(struct estate_reading *reading);
+
+/* Adds a doubt for each column whose values can refute a verdict. */
+void estate_doubt_refuting_columns(struct estate_reading *reading);
+
+/* Adds a doubt for each unused column that suggests more or larger VMs than were read. */
+void estate_doubt_unused_columns(struct estate_reading *reading);
+
+/* With options->converts, sets estate->hypervisor and leaves out its agents, which invalidates
+ * estate->machine_names.  Otherwise another hypervisor gets only a caution. */
+void estate_convert(struct estate_reading *reading);
+
+/* Adds the hosts for sizing, and gives all hosts node names, reserves and processors. */
+bool estate_complete_hosts(struct estate *estate);
+
+/* Orders the hosts by their sizes, settings and VMs, so that no later step sees the order of the
+ * rows. */
+bool estate_sort_hosts(struct estate *estate);
+
+/* Orders the hosts and the VMs.  Afterwards estate->machine_names is no longer valid. */
+bool estate_sort(struct estate *estate);
+
+/* Puts the hosts into the sites, racks and chassis that their rows name. */
+bool estate_take_domains(struct estate_reading *reading);
+
+/* Ensures that every VM has a host on which it can run, except converted ones that fit nowhere. */
+bool estate_fit(struct estate *estate);
+
+/* Fills estate->load. */
+void estate_take_load(struct estate_reading *reading);
+
+/* --- what the steps share --- */
+
+/* Returns today's hypervisor, or NULL for Hyper-V.  `notes` gets the reason, and may be NULL. */
+const char *estate_find_hypervisor(const struct estate_reading *reading, struct text *notes);
+
+/* Whether a VM that is off, and of which only its role's state is known, makes verdicts negative.
+ */
+bool estate_failed_role_counts(const struct estate *estate, bool has_failed);
+
+/* SCVMM calls the role of web1 "SCVMM web1 Resources".  Other names stay as they are. */
+void estate_name_machine_of_role(char name[PLANNER_VALUE_ROOM]);
+
+/* Records a guess about "A is" or "A, B and 3 more are", unless the list is empty.  Sorts it. */
+void estate_guess_about_names(struct estate *estate, enum estate_guess guess,
+                              struct string_list *names);
+
+/* Records a VM whose memory size is unknown. */
+void estate_leave_out(struct estate *estate, const char *name, bool is_off, bool has_failed);
+
+/* Whether the list has this name, in any case. */
+bool estate_lists_name(const struct string_list *names, const char *name);
+
+/* Whether the hosts that the files name for VMs are ignored. */
+bool estate_places(const struct estate_options *options);
+
+/* The host of this name, with or without its domain, or NAME_INDEX_NONE. */
+size_t estate_find_host(const struct estate *estate, const char *name);
+
+/* Appends a `doubt` line for each guess that was made. */
+void estate_write_guesses(const struct estate *estate, struct text *study);
+
+/* Appends the lines that define the fault domains and put the nodes into them. */
+void estate_write_domains(const struct estate *estate, struct text *out);
+
+/* Returns the host in a row's FIELD_HOST, or records a fault and returns NAME_INDEX_NONE.  An
+ * unlisted host is added if there is options->host_memory. */
+size_t estate_host_of(const struct estate_row *row);
+
+/* A scenario defines running VMs with less than their startup memory first, while their hosts are
+ * still empty, and the others in the order of the files.  Returns the indices in this order, or
+ * NULL if memory runs out; the caller frees them. */
+size_t *estate_start_order(const struct estate *estate);
+
+#endif

@@ -1,0 +1,196 @@
+#include "sim/planning/import/given_meanings.h"
+#include "model/state/object_name.h"
+#include "sim/planning/tables/header.h"
+#include "sim/scenario/language/quoting.h"
+#include <stdio.h>
+#include <string.h>
+
+/* How closely an option names a table or a column.  The closest one decides. */
+enum closeness { NAMES_OTHER, NAMES_SEVERAL, NAMES_THIS };
+
+static const char *const meaning_words[FIELD_COUNT + 1] = {[FIELD_NAME] = "name",
+                                                           [FIELD_HOST] = "host",
+                                                           [FIELD_CLUSTER] = "cluster",
+                                                           [FIELD_STATE] = "state",
+                                                           [FIELD_HOST_STATE] = "hoststate",
+                                                           [FIELD_CLUSTERED] = "clustered",
+                                                           [FIELD_MEMORY] = "memory",
+                                                           [FIELD_DEMAND] = "demand",
+                                                           [FIELD_PROCESSORS] = "processors",
+                                                           [FIELD_DISK] = "disk",
+                                                           [FIELD_NONE] = "nothing"};
+
+static const char *const kind_words[ROWS_COUNT + 1] = {[ROWS_MACHINES] = "vms",
+                                                       [ROWS_HOSTS] = "hosts",
+                                                       [ROWS_GROUPS] = "roles",
+                                                       [ROWS_COUNT] = "nothing"};
+
+/* Returns the index of the word after the last "=", or `count`. */
+static unsigned find_last_word(const char *text, const char *const *words, unsigned count) {
+  const char *equals = strrchr(text, '=');
+  for (unsigned i = 0; equals != NULL && equals > text && i < count; i++)
+    if (words[i] != NULL && object_name_is(equals + 1, words[i]))
+      return i;
+  return count;
+}
+
+static size_t length_of_subject(const char *text) {
+  const char *equals = strrchr(text, '=');
+  return equals == NULL ? 0 : (size_t)(equals - text);
+}
+
+/* --- tables --- */
+
+static bool equals_part(const char *name, size_t length, const char *whole) {
+  return strlen(whole) == length && memcmp(whole, name, length) == 0;
+}
+
+/* A sheet also goes by its own name, and by that of its workbook. */
+static enum closeness closeness_to_table(const char *name, size_t length,
+                                         const struct planner_file *file) {
+  if (equals_part(name, length, file->path))
+    return NAMES_THIS;
+  if (file->origin == NULL)
+    return NAMES_OTHER;
+  const char *sheet = file->path + strlen(file->origin) + strlen("[");
+  bool is_sheet = strlen(sheet) == length + strlen("]") && memcmp(sheet, name, length) == 0;
+  return is_sheet || equals_part(name, length, file->origin) ? NAMES_SEVERAL : NAMES_OTHER;
+}
+
+bool given_kind_read(const char *text, enum estate_rows *rows) {
+  unsigned word = find_last_word(text, kind_words, ROWS_COUNT + 1);
+  *rows = word < ROWS_COUNT ? (enum estate_rows)word : ROWS_COUNT;
+  return word <= ROWS_COUNT;
+}
+
+bool given_kind_find(const struct given_names *kinds, const struct planner_file *file,
+                     enum estate_rows *rows) {
+  enum closeness best = NAMES_OTHER;
+  for (size_t i = 0; kinds != NULL && i < kinds->count; i++) {
+    const char *text = kinds->name[i];
+    enum closeness closeness = closeness_to_table(text, length_of_subject(text), file);
+    if (closeness > best && given_kind_read(text, rows))
+      best = closeness;
+  }
+  return best != NAMES_OTHER;
+}
+
+/* --- columns --- */
+
+static bool is_header_of(const char *name, const struct planner_file *file, size_t column) {
+  return strcmp(header_letters(name).letters,
+                header_letters(file->format->column(file, column)).letters) == 0;
+}
+
+/* `name` ends at the last "=". */
+static bool names_column(const char *name, const struct planner_file *file, size_t column) {
+  char own[PLANNER_VALUE_ROOM], number[PLANNER_VALUE_ROOM];
+  (void)snprintf(own, sizeof own, "%.*s", (int)length_of_subject(name), name);
+  (void)snprintf(number, sizeof number, "#%zu", column + 1);
+  return strcmp(own, number) == 0 || is_header_of(own, file, column);
+}
+
+/* Both a path and a header can have colons. */
+static enum closeness closeness_to_column(const char *text, const struct planner_file *file,
+                                          size_t column) {
+  for (size_t at = 0; at < length_of_subject(text); at++)
+    if (text[at] == ':' && closeness_to_table(text, at, file) != NAMES_OTHER &&
+        names_column(text + at + 1, file, column))
+      return NAMES_THIS;
+  return names_column(text, file, column) ? NAMES_SEVERAL : NAMES_OTHER;
+}
+
+bool given_meaning_read(const char *text, enum estate_field *field) {
+  unsigned word = find_last_word(text, meaning_words, FIELD_COUNT + 1);
+  *field = word < FIELD_COUNT ? (enum estate_field)word : FIELD_NONE;
+  return word <= FIELD_COUNT;
+}
+
+const char *given_meaning_word(enum estate_field field) {
+  return field == FIELD_NONE ? NULL : meaning_words[field];
+}
+
+bool given_meaning_find(const struct planner_file *file, size_t column, enum estate_field *field) {
+  enum closeness best = NAMES_OTHER;
+  for (size_t i = 0; file->meanings != NULL && i < file->meanings->count; i++) {
+    enum closeness closeness = closeness_to_column(file->meanings->name[i], file, column);
+    if (closeness > best && given_meaning_read(file->meanings->name[i], field))
+      best = closeness;
+  }
+  return best != NAMES_OTHER;
+}
+
+bool given_meaning_exists(const struct planner_file *file, size_t column) {
+  enum estate_field field = FIELD_NONE;
+  return given_meaning_find(file, column, &field);
+}
+
+/* --- messages --- */
+
+/* Appends "TABLE:HEADER", or "TABLE:#3" if the header does not tell the column from another. */
+static void given_name_column(const struct planner_file *file, size_t column, struct text *text) {
+  const char *header = file->format->column(file, column);
+  bool is_ambiguous = false;
+  for (size_t other = 0; other < file->column_count && !is_ambiguous; other++)
+    is_ambiguous = other != column && is_header_of(header, file, other);
+  if (is_ambiguous)
+    text_format(text, "%s:#%zu", file->path, column + 1);
+  else
+    text_format(text, "%s:%s", file->path, header);
+}
+
+/* Frees `subject`. */
+static void advise(const char *option, struct text *subject, const char *meaning,
+                   struct text *text) {
+  bool is_plain = strcmp(AS_SHELL(text_get(subject)), text_get(subject)) == 0;
+  text_format(subject, "=%s", meaning);
+  text_format(text, "%s ", option);
+  if (is_plain)
+    text_add(text, text_get(subject));
+  else
+    quoting_add(text, text_get(subject), QUOTE_SHELL);
+  text->failed = text->failed || subject->failed;
+  text_free(subject);
+}
+
+void given_advise_column(const struct planner_file *file, size_t column, const char *meaning,
+                         struct text *text) {
+  struct text subject = {0};
+  given_name_column(file, column, &subject);
+  advise("--column", &subject, meaning, text);
+}
+
+void given_advise_header(const char *header, const char *meaning, struct text *text) {
+  struct text subject = {0};
+  text_add(&subject, header);
+  advise("--column", &subject, meaning, text);
+}
+
+void given_advise_table(const char *name, const char *meaning, struct text *text) {
+  struct text subject = {0};
+  text_add(&subject, name);
+  advise("--table", &subject, meaning, text);
+}
+
+void given_warn_of_unused(const struct given_names *meanings, const struct given_names *kinds,
+                          const struct planner_file *files, size_t count, struct text *notes) {
+  for (size_t i = 0; i < meanings->count; i++) {
+    bool found = false;
+    for (const struct planner_file *file = files; file < files + count; file++)
+      for (size_t column = 0; column < file->column_count && !found; column++)
+        found = closeness_to_column(meanings->name[i], file, column) != NAMES_OTHER;
+    if (!found)
+      text_format(notes, "warning: --column %s has no effect, because no file has that column\n",
+                  meanings->name[i]);
+  }
+  for (size_t i = 0; i < kinds->count; i++) {
+    const char *text = kinds->name[i];
+    bool found = false;
+    for (const struct planner_file *file = files; file < files + count && !found; file++)
+      found = closeness_to_table(text, length_of_subject(text), file) != NAMES_OTHER;
+    if (!found)
+      text_format(notes,
+                  "warning: --table %s has no effect, because no file or sheet has that name\n",
+                  text);
+  }
+}

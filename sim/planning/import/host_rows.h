@@ -1,0 +1,28 @@
+#ifndef SIM_PLANNING_IMPORT_HOST_ROWS_H
+#define SIM_PLANNING_IMPORT_HOST_ROWS_H
+/* Joins all that the tables say about each host: in its own rows, and in those of its VMs.
+ * Internal to sim/planning/import. */
+#include "sim/planning/import/stated_facts.h"
+
+#define ESTATE_HOST_UNKNOWN                                                                        \
+  ((struct estate_host){.reserve = ESTATE_UNSAID,                                                  \
+                        .processors = ESTATE_UNSAID,                                               \
+                        .slots = ESTATE_UNSAID,                                                    \
+                        .domain = NAME_INDEX_NONE})
+
+struct listed_host {
+  struct estate_host host; /* `name` is `listed` without its domain; the memory is 0 if unknown */
+  struct estate_row row;   /* the one that tells most; that of a VM if the host has none */
+  struct stated_facts facts;
+  size_t namesake; /* an earlier host with this name in another domain, or NAME_INDEX_NONE */
+  uint64_t tables; /* that have a row of its own; see estate_table_bit() */
+  bool is_member;  /* a row gives it a state or a cluster */
+  bool is_in_use;  /* it has a VM or a role; set by estate_check_nodes() */
+  bool has_alarm, has_wrong_memory;
+};
+
+/* Fills reading->hosts, and records a fault where rows disagree.  Returns false if memory runs out.
+ */
+bool host_rows_read(struct estate_reading *reading);
+
+#endif

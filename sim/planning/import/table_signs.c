@@ -1,0 +1,240 @@
+#include "sim/planning/import/table_signs.h"
+#include "sim/planning/import/estate_rows.h"
+#include "sim/planning/import/given_meanings.h"
+#include "sim/planning/import/host_names.h"
+#include "sim/planning/tables/header.h"
+#include <string.h>
+
+/* Parts of headers and names, as for header_contains(). */
+#define HEADERS_OF_OTHERS                                                                          \
+  "resourcetype ownergroup volume ^csv datastore filesystem driveletter ^lun ^disk$ ^diskname "    \
+  "freespace sizeremaining application"
+#define NAMES_OF_OTHERS                                                                            \
+  "^clusterdisk ^clustervirtualdisk ^clustersharedvolume clusterstorage "                          \
+  "^virtualmachineconfiguration"
+
+bool table_header_suggests_memory(const char *header) {
+  return header_contains(header, "memory memoir memoria speicher geheugen ^mem$ ^memgb ^memmb ^ram "
+                                 "vram ramgb rammb ramgib rammib");
+}
+
+const char *table_last_name(const char *path) {
+  const char *name = path;
+  for (; *path != '\0'; path++)
+    if (strchr("/\\[", *path) != NULL)
+      name = path + 1;
+  return name;
+}
+
+enum estate_rows table_rows_by_path(const char *path) {
+  const struct header words = header_letters(table_last_name(path));
+  if (strstr(words.letters, "host") != NULL || strstr(words.letters, "node") != NULL)
+    return ROWS_HOSTS;
+  return strstr(words.letters, "vm") != NULL || strstr(words.letters, "machine") != NULL
+             ? ROWS_MACHINES
+             : ROWS_COUNT;
+}
+
+bool table_has_header(const struct planner_file *file, const char *parts) {
+  for (size_t column = 0; column < file->column_count; column++)
+    if (header_contains(file->format->column(file, column), parts))
+      return true;
+  return false;
+}
+
+static bool may_have_sizes(const struct planner_file *file) {
+  for (size_t column = 0; column < file->column_count; column++) {
+    const char *header = file->format->column(file, column);
+    if ((table_header_suggests_memory(header) || header_contains(header, "cpu ^cores$")) &&
+        !given_meaning_exists(file, column))
+      return true;
+  }
+  return false;
+}
+
+static void read_name(const struct planner_file *file, const struct estate_columns *columns,
+                      size_t row, char name[PLANNER_VALUE_ROOM]) {
+  planner_file_value(file, row, columns->field[FIELD_NAME].column, name);
+}
+
+static bool has_name(const struct planner_file *file, const struct estate_columns *columns,
+                     const char *parts) {
+  char name[PLANNER_VALUE_ROOM];
+  for (size_t row = 0; estate_columns_have(columns, FIELD_NAME) && row < file->row_count; row++) {
+    read_name(file, columns, row, name);
+    if (header_contains(name, parts))
+      return true;
+  }
+  return false;
+}
+
+static bool has_sign_of_others(const struct planner_file *file,
+                               const struct estate_header *header) {
+  return table_has_header(file, HEADERS_OF_OTHERS) ||
+         has_name(file, &header->as[ROWS_GROUPS], NAMES_OF_OTHERS);
+}
+
+bool table_names_hosts(const struct planner_file *file, const struct estate_header *header,
+                       const struct listed_names *names) {
+  char name[PLANNER_VALUE_ROOM];
+  for (size_t row = 0; row < file->row_count; row++) {
+    read_name(file, &header->as[ROWS_HOSTS], row, name);
+    if (name_set_has_host(&names->hosts, name))
+      return true;
+  }
+  return false;
+}
+
+bool table_names_machines(const struct planner_file *file, const struct estate_header *header,
+                          const struct listed_names *names) {
+  char name[PLANNER_VALUE_ROOM];
+  for (size_t row = 0; row < file->row_count; row++) {
+    read_name(file, &header->as[ROWS_MACHINES], row, name);
+    if (name_set_has(&names->machines, name))
+      return true;
+  }
+  return false;
+}
+
+/* Where no table names a host, only the header can say that an owner is one. */
+static bool has_machine_on_host(const struct planner_file *file, const struct estate_columns *roles,
+                                const struct listed_names *names) {
+  size_t owners = roles->field[FIELD_HOST].column;
+  bool are_nodes =
+      names->hosts.index.count == 0 && header_contains(file->format->column(file, owners), "node");
+  for (size_t row = 0; row < file->row_count; row++) {
+    char name[PLANNER_VALUE_ROOM], owner[PLANNER_VALUE_ROOM];
+    read_name(file, roles, row, name);
+    planner_file_value(file, row, owners, owner);
+    if (!name_set_has(&names->machines, name))
+      estate_name_machine_of_role(name);
+    if (name_set_has(&names->machines, name) &&
+        (are_nodes || name_set_has_host(&names->hosts, owner)))
+      return true;
+  }
+  return false;
+}
+
+bool table_lists_roles(const struct planner_file *file, const struct estate_header *header,
+                       const struct listed_names *names) {
+  const struct estate_columns *roles = &header->as[ROWS_GROUPS];
+  return header->rows == ROWS_GROUPS &&
+         (estate_columns_have(roles, FIELD_TYPE) ||
+          has_name(file, roles, "^clustergroup$ ^clustergruppe$") ||
+          (!has_sign_of_others(file, header) && has_machine_on_host(file, roles, names)));
+}
+
+/* In "Adapter, Host, Status", the state is not that of the host. */
+static bool is_about_hosts_only(const struct planner_file *file,
+                                const struct estate_header *header) {
+  const struct estate_columns *hosts = &header->as[ROWS_HOSTS];
+  if (hosts->field[FIELD_NAME].column == header->as[ROWS_GROUPS].field[FIELD_NAME].column)
+    return true; /* it is called Name */
+  for (size_t column = 0; column < file->column_count; column++) {
+    const char *name = file->format->column(file, column);
+    if (name[0] != '\0' && estate_columns_field(hosts, column) == FIELD_NONE &&
+        !header_contains(name, "^id$ state status since date$ reason " HEADERS_OF_NOTES))
+      return false;
+  }
+  return true;
+}
+
+bool table_lists_host_states(const struct planner_file *file, const struct estate_header *header,
+                             const struct listed_names *names) {
+  if (!header->has_host_states || may_have_sizes(file) || !is_about_hosts_only(file, header) ||
+      !table_names_hosts(file, header, names))
+    return false;
+  /* A sheet beside the inventory can have a Status of anything, such as patches or warranties. */
+  size_t states = header->as[ROWS_HOSTS].field[FIELD_STATE].column;
+  for (size_t row = 0; states != COLUMN_NONE && row < file->row_count; row++) {
+    char word[PLANNER_VALUE_ROOM];
+    planner_file_value(file, row, states, word);
+    if (cell_word_is(WORD_HOST_STATE, word) || cell_word_is(WORD_STATE, word))
+      return true;
+  }
+  return states == COLUMN_NONE;
+}
+
+static bool names_unlisted_machine(const struct planner_file *file,
+                                   const struct estate_header *header,
+                                   const struct listed_names *names) {
+  const struct estate_columns *machines = &header->as[ROWS_MACHINES];
+  size_t column = machines->field[FIELD_NAME].column;
+  if (column == COLUMN_NONE || column == header->as[ROWS_GROUPS].field[FIELD_NAME].column)
+    return false;
+  for (size_t row = 0; row < file->row_count; row++) {
+    char name[PLANNER_VALUE_ROOM];
+    read_name(file, machines, row, name);
+    if (!cell_is_missing(name) && !name_set_has(&names->machines, name) &&
+        !name_set_has_host(&names->hosts, name))
+      return true;
+  }
+  return false;
+}
+
+bool table_lists_others(const struct planner_file *file, const struct estate_header *header,
+                        const struct listed_names *names) {
+  return (header->rows == ROWS_GROUPS || has_sign_of_others(file, header)) &&
+         !may_have_sizes(file) && !names_unlisted_machine(file, header, names);
+}
+
+/* Two names of one host differ only in their spelling, or one is an address.  A cell with
+ * a space names no computer: "Server" can be the model. */
+size_t table_find_guests(const struct planner_file *file, const struct estate_header *header) {
+  const struct estate_columns *machines = &header->as[ROWS_MACHINES];
+  size_t own = header->as[ROWS_HOSTS].field[FIELD_NAME].column;
+  if (!estate_columns_have(machines, FIELD_MEMORY) &&
+      !estate_columns_have(machines, FIELD_ASSIGNED))
+    return COLUMN_NONE;
+  for (size_t column = 0; column < file->column_count; column++) {
+    struct rival_column rival;
+    size_t different = 0;
+    if (column == own || !estate_columns_find_rival(file, &header->as[ROWS_HOSTS], column, &rival))
+      rival.field = FIELD_NONE;
+    if (rival.field != FIELD_NAME &&
+        (column == own || column != machines->field[FIELD_HOST].column))
+      continue;
+    for (size_t row = 0; row < file->row_count; row++) {
+      char name[PLANNER_VALUE_ROOM], other[PLANNER_VALUE_ROOM];
+      planner_file_value(file, row, own, name);
+      planner_file_value(file, row, column, other);
+      different += !cell_is_missing(other) && strspn(other, "0123456789.") < strlen(other) &&
+                   strchr(other, ' ') == NULL && !host_name_resembles(name, other) &&
+                   !host_name_ends_alike(name, other);
+    }
+    if (2 * different > file->row_count)
+      return own == machines->field[FIELD_HOST].column ? column : own;
+  }
+  return COLUMN_NONE;
+}
+
+/* A host that has such a cell itself is a partner, or the computer that made the export. */
+static bool places_most_rows(const struct planner_file *file, const struct estate_columns *hosts,
+                             size_t column, const struct listed_names *names) {
+  char name[PLANNER_VALUE_ROOM], host[PLANNER_VALUE_ROOM];
+  struct name_set placed = {0};
+  size_t count = 0;
+  for (size_t row = 0; row < file->row_count; row++) {
+    read_name(file, hosts, row, name);
+    planner_file_value(file, row, column, host);
+    if (name_set_has_host(&names->hosts, host))
+      name_set_add_host(&placed, name);
+  }
+  bool is_searched = name_set_finish(&placed) && placed.index.count > 0;
+  for (size_t row = 0; is_searched && row < file->row_count; row++) {
+    read_name(file, hosts, row, name);
+    planner_file_value(file, row, column, host);
+    count += name_set_has_host(&names->hosts, host) && !name_set_has_host(&placed, host) &&
+             !host_name_ends_alike(name, host);
+  }
+  name_set_free(&placed);
+  return 2 * count > file->row_count;
+}
+
+size_t table_find_placement(const struct planner_file *file, const struct estate_header *header,
+                            const struct listed_names *names) {
+  for (size_t column = 0; column < file->column_count; column++)
+    if (places_most_rows(file, &header->as[ROWS_HOSTS], column, names))
+      return column;
+  return COLUMN_NONE;
+}

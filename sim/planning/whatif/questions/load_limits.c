@@ -1,0 +1,174 @@
+#include "sim/planning/whatif/questions/load_limits.h"
+#include "model/hardware/hardware.h"
+#include "model/state/node_set.h"
+#include <inttypes.h>
+#include <math.h>
+
+/* Without a limit, values above these get a warning. */
+enum { EXTREME_RATIO = 4, EXTREME_LOAD_PERCENT = 90 };
+
+/* A little more than the limit, which was rounded when it was read. */
+static double value_of(uint64_t limit) {
+  return (double)(limit + 1) / 4294967296.0;
+}
+
+/* A paused node takes no VMs, so its free capacity does not count. */
+static struct capacity capacity_to_lose(const struct cluster *cluster, uint64_t hosts) {
+  struct capacity lost = capacity_without_failover(cluster, hosts);
+  for (uint64_t rest = hosts & capacity_running_nodes(cluster); rest != 0; rest &= rest - 1) {
+    uint32_t node = node_set_first(rest);
+    bool paused = !capacity_takes_vms(cluster, node);
+    const struct host *host = cluster_host(cluster, node);
+    uint64_t kept = paused ? capacity_of(cluster, node_set_of(node)).used : host->memory;
+    lost.memory += kept < host->memory ? kept : host->memory;
+    if (!paused || host->machines > 0)
+      lost.logical_processors +=
+          hardware_number(cluster, hardware_of_host(node), HW_HOST_PROCESSORS);
+  }
+  return lost;
+}
+
+struct capacity load_limits_after(const struct cluster *cluster, uint64_t lost) {
+  struct capacity left = capacity_of(cluster, capacity_nodes(cluster));
+  struct capacity exempt = capacity_without_failover(cluster, lost);
+  struct capacity hosts = capacity_to_lose(cluster, capacity_nodes(cluster) & ~lost);
+  left.used -= exempt.used;
+  left.virtual_processors -= exempt.virtual_processors;
+  left.memory = hosts.memory;
+  left.logical_processors = hosts.logical_processors;
+  return left;
+}
+
+/* The `count` hosts whose loss comes closest to a limit on the memory, or on the processors. */
+static uint64_t worst_hosts(const struct cluster *cluster, uint32_t count, bool of_memory,
+                            uint64_t limit) {
+  double harm[NODES_MAX] = {0}, share = limit > 0 ? value_of(limit) : of_memory ? 1 : EXTREME_RATIO;
+  uint64_t nodes = capacity_nodes(cluster), chosen = 0;
+  for (uint64_t rest = nodes; rest != 0; rest &= rest - 1) {
+    struct capacity lost = capacity_to_lose(cluster, node_set_of(node_set_first(rest)));
+    harm[node_set_first(rest)] =
+        of_memory ? share * (double)lost.memory - (double)lost.used
+                  : share * (double)lost.logical_processors - (double)lost.virtual_processors;
+  }
+  for (; count > 0 && nodes != 0; count--, nodes &= ~chosen) {
+    uint32_t worst = node_set_first(nodes);
+    for (uint64_t rest = nodes; rest != 0; rest &= rest - 1)
+      worst = harm[node_set_first(rest)] > harm[worst] ? node_set_first(rest) : worst;
+    chosen |= node_set_of(worst);
+  }
+  return chosen;
+}
+
+static bool is_above(uint64_t used, uint64_t available, uint64_t limit) {
+  return limit > 0 && available > 0 && (double)used > value_of(limit) * (double)available;
+}
+
+struct load_result load_limits_measure(const struct load_limits *limits,
+                                       const struct cluster *cluster, const struct loss_sets *sets,
+                                       bool survived) {
+  struct load_result result = {.left = {.memory = 1, .logical_processors = 1}};
+  for (size_t i = 0; i < (sets->any > 0 ? 1 : sets->count); i++) {
+    capacity_keep_worst(
+        &result.left,
+        load_limits_after(cluster, sets->any > 0
+                                       ? worst_hosts(cluster, sets->any, true, limits->memory_load)
+                                       : sets->hosts[i]),
+        load_limits_after(
+            cluster, sets->any > 0 ? worst_hosts(cluster, sets->any, false, limits->processor_ratio)
+                                   : sets->hosts[i]));
+  }
+  if (is_above(result.left.virtual_processors, result.left.logical_processors,
+               limits->processor_ratio))
+    result.exceeded = LOAD_PROCESSOR_RATIO;
+  else if (is_above(result.left.used, result.left.memory, limits->memory_load) ||
+           (survived && result.left.used > result.left.memory))
+    result.exceeded = LOAD_MEMORY;
+  return result;
+}
+
+struct load_result load_limits_test(const struct load_limits *limits, struct sandbox *sandbox,
+                                    const struct world *ready) {
+  const struct cluster *cluster = world_cluster(ready);
+  struct loss_sets sets;
+  loss_sets_any(&sets, cluster, limits->tolerate);
+  struct load_result result = load_limits_measure(limits, cluster, &sets, false);
+  if (result.exceeded == LOAD_WITHIN_LIMITS)
+    result.survey = survival_survey(sandbox, ready, &sets, 0);
+  if (result.survey.failures == 0)
+    result.exceeded = load_limits_measure(limits, cluster, &sets, true).exceeded;
+  result.passes = result.exceeded == LOAD_WITHIN_LIMITS && result.survey.failures == 0;
+  return result;
+}
+
+static uint64_t hosts_for(uint64_t used, uint64_t each, uint64_t limit) {
+  return limit == 0 || each == 0 ? 0
+                                 : (uint64_t)ceil((double)used / (value_of(limit) * (double)each));
+}
+
+uint64_t load_limits_hosts(const struct load_limits *limits, struct capacity vms,
+                           struct capacity host) {
+  uint64_t by_memory = hosts_for(vms.used, host.memory, limits->memory_load);
+  uint64_t by_ratio =
+      hosts_for(vms.virtual_processors, host.logical_processors, limits->processor_ratio);
+  return by_memory > by_ratio ? by_memory : by_ratio;
+}
+
+void load_limits_describe(const struct load_limits *limits, const struct cluster *cluster,
+                          const struct load_result *result, struct text *text) {
+  if (result->exceeded == LOAD_PROCESSOR_RATIO)
+    text_format(text, "the processor ratio after the loss is %s, above the limit of %g:1",
+                capacity_ratio(result->left).text, value_of(limits->processor_ratio));
+  else if (result->exceeded == LOAD_MEMORY)
+    text_format(text, "the memory load after the loss is %.1f %%, above the limit of %g %%",
+                100 * (double)result->left.used / (double)result->left.memory,
+                limits->memory_load > 0 ? 100 * value_of(limits->memory_load) : 100);
+  else if (result->passes)
+    text_format(text, "N+%" PRIu32, limits->tolerate);
+  else
+    loss_describe(cluster, &result->survey.first, text);
+}
+
+void load_limits_say_decisive(const struct load_result *failed, struct verdict *verdict) {
+  unsigned obstacle = failed->survey.first.obstacle;
+  const char *limit = "the configuration of the VMs";
+  if (failed->exceeded == LOAD_PROCESSOR_RATIO)
+    limit = "the processor ratio";
+  else if (failed->exceeded == LOAD_MEMORY)
+    limit = "the limit on the memory load";
+  else if (obstacle == OBSTACLE_NO_NODE ||
+           (obstacle == OBSTACLE_QUORUM && failed->left.memory == 0))
+    limit = "the need for a spare host";
+  else if (obstacle == OBSTACLE_QUORUM) /* a witness does not help if memory is short too */
+    limit = failed->left.used > failed->left.memory ? "memory" : "quorum";
+  else if (obstacle_is_storage(obstacle))
+    limit = "the storage";
+  else if (obstacle == OBSTACLE_MEMORY || obstacle == OBSTACLE_POLICY)
+    limit = "memory";
+  if (verdict->of_all)
+    text_format(verdict_sentence(verdict), "The limiting factor is %s.", limit);
+  else
+    text_format(verdict_sentence(verdict), "%c%s decides.", limit[0] - 'a' + 'A', limit + 1);
+}
+
+void load_limits_warn(const struct load_limits *limits, struct capacity left,
+                      struct verdict *verdict) {
+  struct text line = {0};
+  if (limits->processor_ratio == 0 && limits->knows_processors && left.logical_processors > 0 &&
+      left.virtual_processors > EXTREME_RATIO * left.logical_processors) {
+    text_format(
+        &line,
+        "The ratio of virtual to logical processors is %s after the loss, which is very high.",
+        capacity_ratio(left).text);
+    wording_add_once(&verdict->warnings, text_get(&line));
+    wording_add_once(&verdict->hints, "--processor-ratio sets a limit.");
+  }
+  text_clear(&line);
+  if (limits->memory_load == 0 && left.used <= left.memory &&
+      left.used / EXTREME_LOAD_PERCENT > left.memory / 100) {
+    text_format(&line, "The memory load is %s after the loss, which leaves almost nothing free.",
+                capacity_load(left).text);
+    wording_add_once(&verdict->warnings, text_get(&line));
+    wording_add_once(&verdict->hints, "--max-load sets a limit.");
+  }
+  text_free(&line);
+}

@@ -1,0 +1,441 @@
+/* The answer to --size. */
+#include "model/quorum/quorum.h"
+#include "model/state/node_set.h"
+#include "sim/planning/whatif/chart.h"
+#include "sim/planning/whatif/questions/loss_charts.h"
+#include "sim/planning/whatif/questions/new_cluster.h"
+#include "sim/planning/whatif/questions/processor_load.h"
+#include "sim/planning/whatif/questions/size_search.h"
+#include "sim/planning/whatif/questions/spaces_direct.h"
+#include <inttypes.h>
+#include <stdio.h>
+
+static unsigned obstacle_with(const struct sizing *sizing, uint32_t hosts) {
+  return sizing->attempts[hosts].outcome.survey.first.obstacle;
+}
+
+static void fill_size_table(const struct sizing *sizing, uint32_t hosts) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  bool ratio = sizing->request->limits.knows_processors;
+  verdict_columns(verdict, ratio ? "hosts|memory in use|after the loss|virtual:logical processors|"
+                                   "after the loss|result"
+                                 : "hosts|memory in use|after the loss|result");
+  for (uint32_t count = 1; count <= hosts; count++) {
+    const struct size_attempt *attempt = &sizing->attempts[count];
+    if (!attempt->tried || count + 4 < hosts)
+      continue;
+    verdict_add(&verdict->cells, "%" PRIu32, count);
+    string_list_add(&verdict->cells, capacity_load(attempt->all).text);
+    string_list_add(&verdict->cells, capacity_load(attempt->outcome.left).text);
+    if (ratio) {
+      string_list_add(&verdict->cells, capacity_ratio(attempt->all).text);
+      string_list_add(&verdict->cells, capacity_ratio(attempt->outcome.left).text);
+    }
+    string_list_add(&verdict->cells, text_get(&attempt->result));
+  }
+}
+
+static void say_hosts(const struct sizing *sizing, struct text *text) {
+  const struct size_request *request = sizing->request;
+  if (!sizing_is_new(sizing))
+    return;
+  text_format(text, " with %s", wording_size(request->memory).text);
+  if (request->processors > 0)
+    text_format(text, " and %s", wording_count(request->processors, "logical processor").text);
+}
+
+/* A witness is cheaper than a host that only adds a vote. */
+static void try_witness(struct sizing *sizing, uint32_t hosts) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  struct size_candidate candidate;
+  if (sizing_is_new(sizing) || verdict->of_all || quorum_has_witness(sizing->cluster) ||
+      obstacle_with(sizing, hosts - 1) != OBSTACLE_QUORUM ||
+      hosts - 1 <= sizing->request->limits.tolerate)
+    return;
+  size_candidate_open(&candidate, sizing, hosts - 1);
+  if (candidate.ready != NULL) {
+    verdict_add(&verdict->advice, "With %s, quorum is lost, and the cluster has no witness%s.",
+                wording_count(hosts - 1, "host").text,
+                sizing->cluster->witness != CLUSTER_NONE ? " that works" : "");
+    remedy_advise(&candidate.problem, verdict);
+  }
+  size_candidate_close(&candidate, sizing);
+}
+
+/* The number of live migrations after which this many hosts are enough; 0 if none was found. */
+static size_t count_migrations(struct sizing *sizing, uint32_t hosts) {
+  struct size_candidate candidate;
+  struct text moves = {0};
+  bool of_all = sizing->request->of_all;
+  if (of_all && !sizing_is_new(sizing) && hosts == sizing_hosts_today(sizing))
+    return (size_t)sizing->request->migrations;
+  size_candidate_open(&candidate, sizing, hosts);
+  size_t count =
+      candidate.ready != NULL ? remedy_find_migrations(&candidate.problem, of_all, &moves) : 0;
+  size_candidate_close(&candidate, sizing);
+  text_free(&moves);
+  return count;
+}
+
+/* Evenly filled hosts leave no space for large VMs, so a smaller cluster may lack only a better
+ * placement. */
+static size_t try_fewer(struct sizing *sizing, uint32_t *hosts) {
+  size_t migrations = 0;
+  while (*hosts > sizing_hosts_by_sum(sizing) &&
+         obstacle_with(sizing, *hosts - 1) == OBSTACLE_MEMORY &&
+         !sizing->inquiry->verdict->placement_made_up) {
+    size_t count = count_migrations(sizing, *hosts - 1);
+    if (count == 0)
+      break;
+    migrations = count;
+    --*hosts;
+  }
+  if (sizing->request->migrations > 0 && *hosts > sizing_hosts_today(sizing)) {
+    *hosts = sizing_hosts_today(sizing);
+    migrations = (size_t)sizing->request->migrations;
+  }
+  return migrations;
+}
+
+/* Sources: "Plan volumes on Azure Local and Windows Server clusters", on mirrors and on reserve
+ * capacity. */
+static void say_disk_space(const struct sizing *sizing, uint32_t hosts) {
+  const struct size_request *request = sizing->request;
+  struct verdict *verdict = sizing->inquiry->verdict;
+  uint64_t space =
+      request->disk_space +
+      fixed_point_multiply_divide(request->disk_space, request->growth, UINT64_C(1) << 32);
+  uint32_t copies = hosts > 2 ? 3 : 2, reserve = hosts < 4 ? hosts : 4;
+  struct text line = {0};
+  if (space == 0 && request->assumes_pool)
+    verdict_doubt(verdict, "the disk space that the VMs need is not checked");
+  if (space == 0)
+    return;
+  verdict_value(verdict, "disk_bytes", space);
+  text_format(&line, "The VMs need %s of disk space", wording_disk_size(space).text);
+  if (request->spaces_direct) {
+    text_format(&line,
+                ", which takes %s of drives as a %s-way mirror, plus %s as a reserve for repairs",
+                wording_disk_size(copies * space).text, copies == 3 ? "three" : "two",
+                wording_count(reserve, "drive").text);
+    verdict_value(verdict, "raw_bytes", copies * space);
+    verdict_action(
+        verdict, ACTION_FIRST,
+        "provide %s of drives for Storage Spaces Direct, plus %s as a reserve for repairs",
+        wording_disk_size(copies * space).text, wording_count(reserve, "drive").text);
+  }
+  text_add(&line, ".");
+  if (request->spaces_direct)
+    text_add(verdict_sentence(verdict), text_get(&line));
+  else
+    string_list_add(&verdict->notes, text_get(&line));
+  text_free(&line);
+}
+
+/* The hosts with the most cores fail.  Added hosts are like the largest one. */
+static void say_cores(const struct sizing *sizing, const struct cluster *sized) {
+  const struct size_request *request = sizing->request;
+  struct verdict *verdict = sizing->inquiry->verdict;
+  uint64_t today = capacity_nodes(sizing->cluster), cores[NODES_MAX] = {0}, left = 0;
+  uint32_t like = capacity_largest_node(sizing->cluster, today);
+  for (uint64_t rest = capacity_open_nodes(sized); rest != 0; rest &= rest - 1) {
+    uint32_t node = node_set_first(rest);
+    cores[node] = request->cores[sizing_is_new(sizing)       ? 0
+                                 : node_set_has(today, node) ? node
+                                                             : like];
+    left += cores[node];
+    if (cores[node] == 0)
+      return;
+  }
+  for (uint32_t lost = 0, most = 0; lost < request->limits.tolerate; lost++) {
+    for (uint32_t node = 0; node < NODES_MAX; node++)
+      most = cores[node] > cores[most] ? node : most;
+    left -= cores[most];
+    cores[most] = 0;
+  }
+  const struct capacity all = capacity_of(sized, capacity_nodes(sized));
+  if (left == 0) /* the VMs are on paused hosts */
+    return;
+  verdict_value(verdict, "virtual_processors", all.virtual_processors);
+  verdict_value(verdict, "cores_after_loss", left);
+  text_format(verdict_sentence(verdict),
+              "With %s, there are %.1f vCPUs for each physical core after a failure.",
+              wording_count(all.hosts, "host").text, (double)all.virtual_processors / (double)left);
+}
+
+/* In a report, the answer about losses has tested today's hosts already. */
+static void doubt_balancing(const struct sizing *sizing, const struct size_candidate *candidate,
+                            uint32_t hosts) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  char with[32] = "";
+  if (!sizing_is_new(sizing) && hosts != sizing_hosts_today(sizing))
+    (void)snprintf(with, sizeof with, " with %" PRIu32 " hosts", hosts);
+  else if (!sizing_is_new(sizing) && verdict->of_all)
+    return;
+  idle_day_doubt(&(struct idle_day){candidate->problem.sandbox, candidate->ready, "", "",
+                                    remedy_survives_later, &candidate->sets},
+                 with, verdict);
+}
+
+/* Today's hosts stay in the cluster, whatever their state. */
+static void say_trouble(const struct sizing *sizing, const struct cluster *sized) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  struct loss start = loss_at_start(sizing->cluster);
+  uint64_t closed = capacity_nodes(sized) & ~capacity_open_nodes(sized);
+  if (closed != 0) {
+    text_add(verdict_sentence(verdict), "That number includes ");
+    wording_hosts(&verdict->headline, sized, closed, 4);
+    text_add(&verdict->headline, ".");
+  }
+  if (start.stranded == 0)
+    return;
+  loss_describe(sizing->cluster, &start, verdict_sentence(verdict));
+  text_format(&verdict->headline, ", but %s counted.", start.stranded == 1 ? "is" : "are");
+  verdict->negative =
+      verdict->negative || (!sizing_is_new(sizing) && sizing->request->hosts_changed <= 0);
+}
+
+static void show_cluster(struct sizing *sizing, uint32_t hosts) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  uint32_t tolerate = sizing->request->limits.tolerate;
+  struct size_candidate candidate;
+  size_candidate_open(&candidate, sizing, hosts);
+  if (candidate.ready != NULL) {
+    const struct cluster *cluster = world_cluster(candidate.ready);
+    say_trouble(sizing, cluster);
+    loss_warn_of_sample(cluster, tolerate, verdict);
+    processor_load_doubt(sizing->inquiry, cluster, &candidate.sets);
+    doubt_balancing(sizing, &candidate, hosts);
+    if (sizing->request->cores != NULL && sizing->request->limits.knows_processors)
+      say_cores(sizing, cluster);
+    if (!verdict->of_all)
+      loss_chart_memory(candidate.problem.sandbox, candidate.ready,
+                        loss_chart_fullest(cluster, tolerate), NULL, &verdict->charts);
+  }
+  if (candidate.ready != NULL && sizing->attempts[hosts].with_spare) {
+    struct text line = {0};
+    text_format(
+        &line,
+        "Evenly filled hosts would not be enough: keep memory for the largest VM free on %s.",
+        wording_count(tolerate, "host").text);
+    verdict_explain(verdict, text_get(&line));
+    text_free(&line);
+    remedy_advise_on_balancing(&candidate.problem, "", verdict);
+  }
+  size_candidate_close(&candidate, sizing);
+}
+
+static void say_comparison(const struct sizing *sizing, uint32_t hosts, struct text *text) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  bool changed = verdict->of_all && sizing->request->hosts_changed != 0;
+  uint32_t now =
+      changed ? sizing_hosts_today(sizing) : node_set_count(capacity_nodes(sizing->cluster));
+  if (hosts == now) {
+    text_format(text, ", as many as %s", changed ? "planned" : "today");
+    return;
+  }
+  text_format(text, ", %" PRIu32 " %s than %s", hosts > now ? hosts - now : now - hosts,
+              hosts > now ? "more" : "fewer", changed ? "planned" : "today");
+  verdict_add(&verdict->hints, "--hosts %+d asks the other questions about that cluster.",
+              (int)hosts - (int)node_set_count(capacity_nodes(sizing->cluster)));
+}
+
+static void say_action(const struct sizing *sizing, uint32_t hosts) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  struct text size = {0};
+  say_hosts(sizing, &size);
+  if (sizing_is_new(sizing)) {
+    verdict_action(verdict, ACTION_HOSTS, "buy %" PRIu32 " hosts%s", hosts, text_get(&size));
+  } else if (hosts > sizing_hosts_today(sizing)) {
+    verdict->negative = true;
+    verdict_action(verdict, ACTION_HOSTS, "add %s, for %" PRIu32 " in all",
+                   wording_count(hosts - sizing_hosts_today(sizing), "host").text, hosts);
+  }
+  text_free(&size);
+}
+
+static void say_answer(struct sizing *sizing, uint32_t hosts) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  const struct size_request *request = sizing->request;
+  const struct size_attempt *attempt = &sizing->attempts[hosts];
+  uint32_t fewer = hosts;
+  size_t migrations = try_fewer(sizing, &fewer);
+  struct text *text = verdict_sentence(verdict);
+  if (request->migrations > 0 && migrations > 0)
+    text_format(text, "The %" PRIu32 " hosts are enough after %s. Otherwise ",
+                sizing_hosts_today(sizing),
+                wording_count(request->migrations, "live migration").text);
+  text_format(text, "%" PRIu32 " hosts", hosts);
+  say_hosts(sizing, text);
+  text_format(text, " are needed for N+%" PRIu32, request->limits.tolerate);
+  if (request->growth > 0)
+    text_format(text, " after %.4g %% growth", (double)request->growth / 42949672.96);
+  if (!sizing_is_new(sizing))
+    say_comparison(sizing, hosts, text);
+  if (request->limits.knows_processors && !verdict->of_all)
+    text_format(text, "; virtual to logical processors %s, and %s after the loss",
+                capacity_ratio(attempt->all).text, capacity_ratio(attempt->outcome.left).text);
+  text_add(text, ".");
+  verdict_value(verdict, "hosts", hosts);
+  load_limits_say_decisive(&sizing->attempts[hosts - 1].outcome, verdict);
+  loss_say_unproved(attempt->outcome.survey.unproved, verdict);
+  /* A report is about today's hosts, if it has no new ones. */
+  if (!verdict->of_all || sizing_is_new(sizing))
+    load_limits_warn(&request->limits, attempt->outcome.left, verdict);
+  say_disk_space(sizing, hosts);
+  say_action(sizing, hosts);
+  show_cluster(sizing, hosts);
+  try_witness(sizing, hosts);
+  if (migrations > 0 && (request->migrations == 0 || fewer < sizing_hosts_today(sizing))) {
+    verdict_add(&verdict->advice,
+                "After %s to keep memory free for large VMs, %s would be enough, as long as load "
+                "balancing does not undo that.",
+                wording_count(migrations, "live migration").text,
+                wording_count(fewer, "host").text);
+    verdict_add(&verdict->hints, "For the commands, ask --lose about that cluster.");
+  }
+  if (migrations > 0)
+    verdict_value(verdict, "hosts_after_migrations", fewer);
+  verdict_add(&verdict->hints, "--study prints the resulting cluster, for --lose to confirm.");
+}
+
+static void say_no_answer(const struct sizing *sizing, uint32_t hosts) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  struct text *text = verdict_sentence(verdict);
+  verdict->negative = true;
+  if (obstacle_with(sizing, hosts) != OBSTACLE_MEMORY &&
+      sizing->attempts[hosts].outcome.exceeded == LOAD_WITHIN_LIMITS) {
+    text_format(text, "No number of hosts gives N+%" PRIu32 ": %s.",
+                sizing->request->limits.tolerate, text_get(&sizing->attempts[hosts].result));
+    if (obstacle_with(sizing, hosts) == OBSTACLE_COPIES)
+      string_list_add(&verdict->advice, SPACES_DIRECT_TOLERANCE);
+    else if (!sizing_more_hosts_can_help(&sizing->attempts[hosts]))
+      verdict_add(&verdict->hints, "--mobility lists the settings that tie VMs to their hosts.");
+    return;
+  }
+  text_format(text, "More than %" PRIu32 " hosts", sizing_most_hosts(sizing));
+  say_hosts(sizing, text);
+  text_format(text, " are needed for N+%" PRIu32 ", and a cluster %shas at most %" PRIu32 ".",
+              sizing->request->limits.tolerate,
+              sizing->request->spaces_direct ? "with Storage Spaces Direct " : "",
+              sizing_most_hosts(sizing));
+  if (sizing->attempts[hosts].outcome.exceeded != LOAD_WITHIN_LIMITS)
+    load_limits_say_decisive(&sizing->attempts[hosts].outcome, verdict);
+  else if (sizing_hosts_by_sum(sizing) > sizing_most_hosts(sizing))
+    text_format(text, " The sum of the memory alone takes %" PRIu64 ".",
+                sizing_hosts_by_sum(sizing));
+  verdict_add(&verdict->advice, "Choose larger hosts, or divide the VMs among several clusters.");
+  verdict_action(verdict, ACTION_HOSTS,
+                 "choose larger hosts, or divide the VMs among several clusters");
+}
+
+static void draw_counts(const struct sizing *sizing, uint32_t hosts) {
+  struct text *charts = &sizing->inquiry->verdict->charts;
+  chart_begin(charts, "Memory that is left after the loss, by number of hosts",
+              "The sum is not enough: each VM must also fit on one host.", "memory for VMs (GiB)");
+  for (uint32_t count = hosts > 4 ? hosts - 4 : 1; count <= hosts; count++) {
+    const struct size_attempt *attempt = &sizing->attempts[count];
+    struct phrase row = wording_count(count, "host");
+    double used = chart_gib(attempt->outcome.left.used),
+           memory = chart_gib(attempt->outcome.left.memory);
+    if (!attempt->tried)
+      continue;
+    chart_bar(charts, row.text, (struct chart_series){"used by VMs", CHART_BLUE}, 0,
+              used < memory ? used : memory);
+    if (used < memory)
+      chart_bar(charts, row.text, (struct chart_series){"free", CHART_GREY}, used, memory);
+    else if (used > memory)
+      chart_bar(charts, row.text, (struct chart_series){"missing", CHART_RED}, memory, used);
+    chart_label(charts, row.text,
+                attempt->outcome.passes                           ? "survives"
+                : attempt->outcome.exceeded != LOAD_WITHIN_LIMITS ? "above a limit"
+                                                                  : "does not survive");
+  }
+  chart_end(charts);
+}
+
+/* Says so if one VM alone is too large for the new hosts, or a waiting one for any host. */
+static bool has_oversized_vm(const struct sizing *sizing) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  uint32_t large = 0, wide = 0;
+  uint64_t memory = new_cluster_largest_vm(sizing->cluster, sizing->request, &large);
+  uint64_t processors = new_cluster_widest_vm(sizing->cluster, sizing->request, &wide);
+  const char *name = cluster_name(sizing->cluster, OBJECT_VM, large);
+  if (!sizing_is_new(sizing)) {
+    name = sizing->request->waiting.items->name;
+    memory = sizing->request->waiting.items->memory;
+  }
+  if (memory > sizing->host.memory &&
+      memory + sizing->request->added.reserve > sizing->request->added.memory)
+    text_format(verdict_sentence(verdict),
+                "No number of these hosts is enough: %s needs %s, and a host has %s for VMs.", name,
+                wording_size(memory).text, wording_size(sizing->host.memory).text);
+  else if (sizing->request->processors > 0 && processors > sizing->request->processors)
+    text_format(verdict_sentence(verdict),
+                "No number of these hosts is enough: %s has %" PRIu64
+                " virtual processors, and a host %" PRIu64 " logical ones.",
+                cluster_name(sizing->cluster, OBJECT_VM, wide), processors,
+                sizing->request->processors);
+  else
+    return false;
+  verdict_action(verdict, ACTION_HOSTS, "choose larger hosts");
+  verdict->negative = true;
+  return true;
+}
+
+static void describe(const struct sizing *sizing) {
+  struct verdict *verdict = sizing->inquiry->verdict;
+  const struct size_request *request = sizing->request;
+  text_format(&verdict->question, "How many hosts are needed to survive the loss of %s?",
+              wording_count(request->limits.tolerate, "host").text);
+  if (request->placeholder_hosts || request->waiting.sum.vms > 0) {
+    text_clear(&verdict->cluster);
+    text_clear(&verdict->idle);
+    text_format(
+        &verdict->cluster, "Inventory: %s with %s and %s.",
+        wording_count(sizing->now.vms, request->limits.include_off ? "VM" : "running VM").text,
+        wording_size(sizing->now.used).text,
+        wording_count(sizing->now.virtual_processors, "virtual processor").text);
+  }
+  if (!request->limits.include_off && capacity_of_off_vms(sizing->cluster).vms > 0)
+    verdict_add(&verdict->hints, "--include-off also counts the VMs that are off.");
+  if (sizing_is_new(sizing) && request->processors == 0)
+    verdict_add(&verdict->hints, "--host-processors adds the processor ratio.");
+  if (sizing->growth > 0)
+    verdict_add(&verdict->notes, "Growth is included: %s in more VMs of the average size.",
+                wording_size(sizing->growth).text);
+  if (sizing_is_new(sizing))
+    verdict_add(&verdict->notes,
+                "The reserve of each host is %s. The largest VMs are placed first; only their "
+                "memory, processors and priority count.",
+                wording_size(request->reserve).text);
+  else
+    verdict_add(&verdict->notes,
+                "The VMs start from today's placement%s. The largest hosts are removed first, and "
+                "added hosts %s%s.",
+                verdict->converted ? ", if their hosts can hold them" : "",
+                request->added.memory > 0 ? "have " : "are like the largest one",
+                request->added.memory > 0 ? wording_size(request->added.memory).text : "");
+}
+
+bool planning_size(struct inquiry *inquiry, const struct size_request *request,
+                   struct planned_cluster *planned) {
+  struct sizing sizing;
+  sizing_open(&sizing, inquiry, request);
+  describe(&sizing);
+  if ((sizing_is_new(&sizing) || request->waiting.sum.vms > 0) && has_oversized_vm(&sizing))
+    return true;
+  uint32_t hosts = sizing_search(&sizing);
+  planned->replaces = sizing_is_new(&sizing);
+  planned->exists = sizing.attempts[hosts].outcome.passes;
+  text_add(&planned->commands, text_get(&sizing.attempts[hosts].commands));
+  fill_size_table(&sizing, hosts);
+  if (planned->exists) {
+    draw_counts(&sizing, hosts);
+    say_answer(&sizing, hosts);
+  } else {
+    say_no_answer(&sizing, hosts);
+  }
+  sizing_close(&sizing);
+  return !inquiry->sandbox.failed;
+}

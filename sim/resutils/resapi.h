@@ -1,9 +1,0 @@
-#ifndef SIM_RESUTILS_RESAPI_H
-#define SIM_RESUTILS_RESAPI_H
-/* The resource utilities: names, numbers, structures and prototypes of the Windows SDK's ResApi.h
- * (learn.microsoft.com, sdk-api, resapi.h), for C11 and C++17. */
-#include "sim/resutils/resapi_pointers.h"
-#include "sim/resutils/resource_dll.h"
-#include "sim/resutils/resource_utilities.h"
-
-#endif
