@@ -40,11 +40,11 @@ static bool refuse_place(struct regex_problem *problem, const char *at) {
 }
 
 /* The mistakes that .NET does not accept either. */
-static bool is_mistake(int error, size_t offset) {
+static bool is_mistake(int error, const char *pattern) {
   return error == PCRE2_ERROR_END_BACKSLASH || error == PCRE2_ERROR_MISSING_SQUARE_BRACKET ||
          error == PCRE2_ERROR_MISSING_CLOSING_PARENTHESIS ||
          error == PCRE2_ERROR_UNMATCHED_CLOSING_PARENTHESIS ||
-         (error == PCRE2_ERROR_QUANTIFIER_INVALID && offset <= 1);
+         (error == PCRE2_ERROR_QUANTIFIER_INVALID && strchr("*+?", pattern[0]) != NULL);
 }
 
 static bool compile_code(struct regex *regex, const char *pattern, uint32_t options,
@@ -63,7 +63,7 @@ static bool compile_code(struct regex *regex, const char *pattern, uint32_t opti
   pcre2_compile_context_free(context);
   if (regex->code == NULL && error != PCRE2_ERROR_HEAP_FAILED) {
     (void)pcre2_get_error_message(error, (PCRE2_UCHAR *)problem->clause, sizeof problem->clause);
-    problem->is_unsupported = !is_mistake(error, offset);
+    problem->is_unsupported = !is_mistake(error, pattern);
   }
   return regex->code != NULL;
 }

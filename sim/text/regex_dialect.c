@@ -7,14 +7,18 @@
 #define WORD    "\\p{L}\\p{Mn}\\p{Nd}\\p{Pc}"
 #define NO_WORD                                                                                    \
   "\\p{Z}\\p{Po}\\p{Pd}\\p{Ps}\\p{Pe}\\p{Pi}\\p{Pf}\\p{S}\\p{C}\\p{Mc}\\p{Me}\\p{Nl}\\p{No}"
+#define IN_WORD "[" WORD "\\u200c\\u200d]"
+#define BLANK   "\\t-\\r\\x85\\p{Z}"
 
-/* What .NET means by an escape, outside and inside a class.  PCRE2's own \w has superscript
- * digits, and lacks combining marks. */
+/* What .NET means by an escape, outside and inside a class.  For example, PCRE2's own \w has
+ * superscript digits, and lacks combining marks. */
 static const char *const meanings[][3] = {
     {"\\w", "[" WORD "]", WORD},
     {"\\W", "[^" WORD "]", NO_WORD},
-    {"\\b", "(?(?<=[" WORD "])(?![" WORD "])|(?=[" WORD "]))", "\\b"},
-    {"\\B", "(?(?<=[" WORD "])(?=[" WORD "])|(?![" WORD "]))", "\\B"},
+    {"\\s", "[" BLANK "]", BLANK},
+    {"\\S", "[^" BLANK "]", "\\S\\u180e"},
+    {"\\b", "(?(?<=" IN_WORD ")(?!" IN_WORD ")|(?=" IN_WORD "))", "\\b"},
+    {"\\B", "(?(?<=" IN_WORD ")(?=" IN_WORD ")|(?!" IN_WORD "))", "\\B"},
     {"\\v", "\\x0b", "\\x0b"}};
 
 struct dialect_reader {
@@ -62,7 +66,7 @@ static size_t adapt_escape(struct dialect_reader *reader, const char *at) {
   reader->out->has_numbered_reference |= is_one_of(at[1], "123456789");
   text_add_n(&reader->out->text, meaning != NULL ? meaning : at,
              meaning != NULL ? strlen(meaning) : length);
-  if (reader->members != NULL && is_one_of(at[1], "dDwWsSpP") && at[length] == '-' &&
+  if (reader->members != NULL && is_one_of(at[1], "dDwWsSpP-") && at[length] == '-' &&
       at[length + 1] != '[') {
     text_add(&reader->out->text, "\\-"); /* the hyphen of [\w-.] begins no range */
     length++;

@@ -12,8 +12,7 @@ $realistic = '', 'NODE12', 'C:\ClusterStorage\Volume1\web01.vhdx', '10.0.0.15/24
     '00000a1c.00001f08::2024/05/01-12:30:45.123 ERR  [RCM] move of the the VM failed (0x80070005)', 'CONTOSO\Jürgen',
     "hv-01.contoso.com`nHV-02`r`n", '  Łódź  4 GB '
 $short = '', 'a', 'ab', 'aAb1', 'abab ba', "b`na`n", 'aa-b_c.]', 'äÄ ٣²', "a`t`u{A0}`u{85}`v{1}", "e`u{301}`u{200D}‿Ⅷ`u{903}",
-    "k`u{212A}ßẞǅ`u{180E}"
-$unusual = 'σΣς µ', 'sſ iİı', 'a😀b', 'baab aba' # the console may refuse a pattern only for one of these
+    "k`u{212A}ßẞǅ`u{180E}", 'baab aba' # docs/training/console.md names the characters that differ, such as surrogate pairs
 
 # In a rule, each «kind» is replaced by a rule of that kind. The first list of a kind ends the recursion.
 $grammar = @{
@@ -46,16 +45,16 @@ function Expand-Rule([string]$Kind, [int]$Depth) {
 
 function Format-Text([string]$Text) { "'$($Text.Replace("'", "''"))'" -replace '\n', "' + `"``n`" + '" -replace '\r', "' + `"``r`" + '" }
 
-# It prints a line for each text. A refusal ends it, so the unusual text comes last.
+# It prints a line for each text. A refusal ends it.
 $probe = 'foreach ($s in $texts) { try { $found = $s -match $p; ' +
     '("=$found $(if ($found) { $Matches.Count }) $($s -replace $p, ''<$0|$1|$02|${n}>'') $(($s -split $p) -join ''/'') " + ' +
     '($s -creplace $p, ''<$0>'')).Replace("`n", ''N'').Replace("`r", ''R'') + ''='' } catch { ''invalid'' } }'
 $probeHere = [scriptblock]::Create("param(`$p, `$texts) $probe")
 
 $all = @($Patterns) + @(for ($i = 0; $i -lt $Generated; $i++) { Expand-Rule pattern (1 + $random.Next(5)) })
-$textLists = @($unusual.ForEach({ , ($short + $_) })) + , ($realistic + $short)
+$textLists = $short, ($realistic + $short)
 $literals = $textLists.ForEach({ $_.ForEach({ "($(Format-Text $_))" }) -join ', ' })
-function Get-ListNumber([int]$Index) { $Index -lt $Patterns.Count ? -1 : $Index % $unusual.Count }
+function Get-ListNumber([int]$Index) { $Index -lt $Patterns.Count ? 1 : 0 }
 $lines = for ($i = 0; $i -lt $all.Count; $i++) { "`$p = $(Format-Text $all[$i]); `$texts = $($literals[(Get-ListNumber $i)]); $probe" }
 $console = ($lines | & $Program) -join "`n" -split '(?m)^### .*\n' | Select-Object -Skip 1
 

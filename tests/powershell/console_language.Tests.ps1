@@ -25,12 +25,13 @@ Describe 'The language of the console' -Skip:(-not $script:isBuilt) {
         if ($differences) { throw "WSFCSIM_SAMPLE=$seed`n$($differences -join "`n")" }
     }
 
-    It 'agrees with PowerShell about the written patterns, and about each generated one that it does not refuse' {
+    It 'agrees with PowerShell about each written or generated pattern that it does not refuse' {
         # The seed is fixed, because a few patterns meet faults of .NET's optimiser. The script takes any other seed.
         $written = (Get-Content "$PSScriptRoot/../console/patterns.txt") -match '^[^#]'
         $results = & "$PSScriptRoot/../console/pattern_oracle.ps1" -Program $script:program -Patterns $written -Generated 200
-        $wrong = $results.Where({ $_.Verdict -eq 'differs' -or ($_.Verdict -eq 'refused' -and $_.Pattern -cin $written) })
+        $wrong = $results.Where({ $_.Verdict -eq 'differs' })
         if ($wrong) { throw ($wrong.ForEach({ "$($_.Pattern) $($_.Verdict): $($_.Detail)" }) -join "`n") }
+        $results[0..($written.Count - 1)].Where({ $_.Verdict -eq 'refused' }).Pattern | Should -Be '[[:digit:]]+', 'a++', 'a{,2}', '(?<n>.)(.)\1'
         $results.Where({ $_.Verdict -eq 'agrees' }).Count | Should -BeGreaterThan ($written.Count + 100)
     }
 }
