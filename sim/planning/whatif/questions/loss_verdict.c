@@ -1,5 +1,5 @@
-/* The verdict of --lose.  Consecutive arms with the same hosts form a variant of the cluster, and
- * each variant gets a sentence. */
+/* The verdict of --lose (N+1).  Consecutive arms with the same hosts form a variant of the cluster,
+ * and each variant gets a sentence. */
 #include "model/hardware/vm_memory.h"
 #include "model/nodes/node.h"
 #include "model/quorum/quorum.h"
