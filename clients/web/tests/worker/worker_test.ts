@@ -159,6 +159,14 @@ void test('a refused load leaves the cluster alone, and a new one begins a gener
     assert.ok((await connection.frame({ cursor })).cursor.generation > cursor.generation);
   }));
 
+void test('patterns are matched', () =>
+  connected(async (connection) => {
+    const line = String.raw`'Łódź=12' -replace '(?<n>\p{L}+)=(?=1)(\d+)', '$1 $2'`;
+    const parts: string[] = [];
+    const { output } = await connection.type(line, (part) => parts.push(part));
+    assert.equal([...parts, output].join('').trim(), '12 Łódź');
+  }));
+
 void test('a worker that fails or hangs is replaced, and the work is kept', () =>
   connected(async (connection) => {
     await connection.run('Suspend-ClusterNode N2');
