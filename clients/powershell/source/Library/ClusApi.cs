@@ -1,4 +1,5 @@
-// P/Invoke declarations for ClusAPI and for the simulator's own functions in libclusapi (sim/testing/library/wsfcsim.h).
+// P/Invoke declarations for ClusAPI and for the simulator's own functions in libclusapi
+// (sim/testing/library/wsfcsim.h).
 using System;
 using System.Runtime.InteropServices;
 
