@@ -10,7 +10,8 @@ live=$root/scenarios/start-here/live-migration.scn
 
 "$wsfcsim" >overview
 expect 0 '' awk 'length > 80 || NR > 24 { exit 1 }' overview
-expect 0 '^Testing run Training lab Planning whatif Reference code $' awk 'NR > 2 && !/^ / { printf "%s %s ", $1, $2 }' overview
+uses=$(awk 'NR > 2 && !/^ / { printf "%s %s ", $1, $2 }' overview)
+expect 0 '^Testing run Training lab Planning whatif Reference code $' echo "$uses"
 "$wsfcsim" help man | sed 's/\\-/-/g' >manual
 "$wsfcsim" help completion >completion.bash
 

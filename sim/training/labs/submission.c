@@ -154,7 +154,10 @@ static void restore_blanks(struct text *text) {
 const char *submission_decode(const char *bytes, size_t size, struct text *text) {
   struct file_text decoded;
   const char *problem = file_text_decode(bytes, size, &decoded);
-  *text = (struct text){decoded.bytes, decoded.size, decoded.size + 1, decoded.bytes == NULL};
+  text->failed = decoded.bytes == NULL;
+  if (text->failed)
+    return problem;
+  *text = (struct text){.bytes = decoded.bytes, .used = decoded.size, .room = decoded.size + 1};
   restore_blanks(text);
   return problem;
 }
