@@ -130,7 +130,8 @@ def stop_and_continue():
         if time.monotonic() > deadline:
             terminal.fail("PowerShell to stop")
         time.sleep(0.01)
-    terminal.type("echo $((6 * 7)); fg; exit\r")
+    # If ReadLine had begun, the terminal is still in its mode, where \r ends no line. Unlike bash, dash leaves it so.
+    terminal.type("echo $((6 * 7)); fg; exit\n")
     terminal.expect("42")
     terminal.expect("ReadLine")
     terminal.type("ab\r")
