@@ -12,8 +12,9 @@
 #include <unistd.h>
 
 /* Go waits for a duration, which the library never sees. Python's Event.wait and C++'s wait_for
- * give the kernel a deadline of the faked monotonic clock, which is decades ahead of its own. */
-static bool has_unshortened_wait(pid_t process, const char *thread) {
+ * give the kernel a deadline of the faked monotonic clock, which is decades ahead of its own.  In
+ * .NET, only idle threads of the pool wait for a duration, and no time limit depends on them. */
+static bool has_unshortened_wait(pid_t process, const char *thread, bool is_dotnet) {
   enum { TEN_YEARS = 10 * 365 * 24 * 3600 };
   struct timespec deadline = {0};
   struct iovec here = {&deadline, sizeof deadline};
@@ -27,7 +28,7 @@ static bool has_unshortened_wait(pid_t process, const char *thread) {
   if (call != SYS_futex || there.iov_base == NULL)
     return false;
   operation &= ~(unsigned)FUTEX_PRIVATE_FLAG;
-  return operation == FUTEX_WAIT ||
+  return (operation == FUTEX_WAIT && !is_dotnet) ||
          (operation == FUTEX_WAIT_BITSET && process_vm_readv(process, &here, 1, &there, 1, 0) > 0 &&
           deadline.tv_sec > TEN_YEARS);
 }
@@ -38,13 +39,14 @@ static bool bypasses_library(pid_t process, const char *folder) {
   char *maps = process_file_read(folder, "maps");
   bool bypasses =
       maps != NULL && strstr(maps, "/libclusapi") != NULL && strstr(maps, "/libfaketime") == NULL;
+  bool is_dotnet = maps != NULL && strstr(maps, "/libcoreclr.so") != NULL;
   free(maps);
   (void)snprintf(path, sizeof path, "%s/task", folder);
   (void)folder_list(path, &threads);
   /* A thread that wakes during one look overwrites its deadline, so two looks must agree. */
   for (const char *one = NULL; !bypasses && (one = string_list_next(&threads, one)) != NULL;)
-    if (has_unshortened_wait(process, one))
-      bypasses = has_unshortened_wait(process, one);
+    if (has_unshortened_wait(process, one, is_dotnet))
+      bypasses = has_unshortened_wait(process, one, is_dotnet);
   string_list_free(&threads);
   return bypasses;
 }
