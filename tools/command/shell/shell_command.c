@@ -162,7 +162,7 @@ static int run_pipe(struct shell *shell) {
       problem = "a NUL byte, as in UTF-16: a script on standard input is UTF-8 or Windows-1252";
     else if (is_too_long)
       problem = "expected a line of at most 16 MiB";
-    ok = problem != NULL ? shell_say(shell, false, "", problem)
+    ok = problem != NULL ? shell_say(shell, false, "", "%s", problem)
                          : typed_text_add(shell->typed, text.bytes, true);
     free(text.bytes);
   }
