@@ -49,6 +49,8 @@ Test(sheet, what_is_read) {
       {BYTES("a\tb\n1,5\t2;3\n"), "1[a][b]2[1,5][2;3]"},
       {BYTES("sep=;\na;b,c\n"), "2[a][b,c]"},
       {BYTES("#TYPE Selected.System.String\n\"a\",\"b\"\n"), "2[a][b]"},
+      {BYTES("```csv\na,b\n1,2\n```"), "2[a][b]3[1][2]"},
+      {BYTES("a,b\n```,\"x\n```\n\"\n"), "1[a][b]2[```][x\n```]"},
       {BYTES("Moves, in May\na;b\n1;2\n3;4\n"), "1[Moves, in May]2[a][b]3[1][2]4[3][4]"},
       {BYTES("\n\na,b\n,\n1,\n"), "3[a][b]5[1][]"},
       {BYTES("a, b \n\" \",\" 2 \"\n"), "1[a][b]2[][2]"},

@@ -20,6 +20,11 @@ static bool is_blank(const char *text, size_t length) {
   return i == length;
 }
 
+/* A list that was copied from Markdown has such a line before and after it. */
+static bool is_code_fence(const char *text, size_t length, char separator) {
+  return length >= 3 && memcmp(text, "```", 3) == 0 && memchr(text, separator, length) == NULL;
+}
+
 static void take_cell(void *bytes, size_t length, void *context) {
   struct reading *reading = context;
   sheet_builder_add_cell(&reading->builder, bytes, length);
@@ -98,6 +103,10 @@ static bool parse(const char *path, const char *text, size_t length, struct read
   csv_set_delim(&parser, (unsigned char)reading->builder.sheet->separator);
   for (size_t at = 0; at < length && parsed == line; at += line, reading->line++) {
     line = line_length(text + at, length - at);
+    if (!reading->open && is_code_fence(text + at, line, reading->builder.sheet->separator)) {
+      parsed = line;
+      continue;
+    }
     if (!reading->open)
       reading->row_line = reading->line;
     reading->open = reading->open || !is_blank(text + at, line);

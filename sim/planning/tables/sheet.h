@@ -3,8 +3,8 @@
 /* Reads tables separated by commas, semicolons or tabs, as saved by PowerShell, PerfMon, databases
  * and spreadsheets, and the sheets of workbooks.
  *
- * Empty rows and metadata lines (`#TYPE ...`, `sep=;`) are skipped.  A title may precede the
- * header, so the caller selects the header row with sheet_head_at(). */
+ * Empty rows, code fences and metadata lines (`#TYPE ...`, `sep=;`) are skipped.  A title may
+ * precede the header, so the caller selects the header row with sheet_head_at(). */
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
