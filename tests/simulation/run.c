@@ -30,7 +30,7 @@ void run_fail(const char *format, ...) {
 }
 
 void run_remove_database(const char *database) {
-  static const char *const suffixes[] = {"", "-wal", "-shm"};
+  static const char *const suffixes[] = {"", "-wal", "-shm", "-owner"};
   for (size_t i = 0; i < sizeof suffixes / sizeof suffixes[0]; i++) {
     char path[FILENAME_MAX];
     snprintf(path, sizeof path, "%s%s", database, suffixes[i]);
