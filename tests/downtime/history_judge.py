@@ -3,6 +3,7 @@
 import json
 import os
 import subprocess
+from itertools import takewhile
 
 import histories
 
@@ -14,12 +15,19 @@ VALUES = {
 DEEDS = {"node": ["stopped", "started", "drained", "changed"], "vm": ["stopped", "started", "moved", "changed"]}
 
 
+def gaps(errors):
+    """The gaps that a run lists at its end."""
+    listed = errors.partition("these were used, but are not modelled:\n")[2].splitlines()
+    return sorted(takewhile(lambda line: line.startswith("  "), listed))
+
+
 class HistoryJudge:
     def __init__(self, judges, hosts):
         self.judges, self.random, self.require = judges, judges.random, judges.require
         roles = [line.split()[1] for line in judges.set_up if line.startswith("Add-ClusterVirtualMachineRole")]
         self.names = {"node": hosts, "role": roles, "vm": histories.VMS}
         self.deeds = {row[0]: row[1] for host in hosts for vm in histories.VMS for row in histories.commands(host, vm)}
+        self.scenario_gaps = []
 
     def value(self):
         kind = self.random.choice(list(VALUES))
@@ -46,13 +54,17 @@ class HistoryJudge:
 
     def in_scenario(self, lines):
         done = self.judges.ask([*self.judges.set_up, "advance 1s"], "shell", "--json", typed="\n".join([*lines, ""]))
+        self.scenario_gaps = gaps(done.stderr)
         return self.answers(lines, done.stdout)
 
     def in_program(self, lines):
-        """Its history begins after the set-up, which in_scenario() has written."""
+        """Its history begins after the set-up, which in_scenario() has written.  It fails if that met a gap."""
         program = [self.judges.build / "tests/run_lines", "all", *lines]
         environment = {**os.environ, "WSFCSIM_SCENARIO": str(self.judges.folder / "history.scn"), "WSFCSIM_CALL": "0"}
-        return self.answers(lines, subprocess.run(program, env=environment, capture_output=True, text=True, check=True).stdout)
+        done = subprocess.run(program, env=environment, capture_output=True, text=True, check=False)
+        self.require(gaps(done.stderr) == self.scenario_gaps, f"a program meets other gaps:\n{done.stderr}")
+        self.require(done.returncode == (1 if self.scenario_gaps else 0), f"a program exits with {done.returncode}:\n{done.stderr}")
+        return self.answers(lines, done.stdout)
 
     def judge(self, happenings):
         history = [*happenings, "advance 1min"]

@@ -17,6 +17,7 @@ FIXED_HISTORIES = [
     ["Stop-ClusterGroup erp", "Start-ClusterGroup erp", "fault host A crash"],
     ["Suspend-ClusterNode A -Drain -Wait", "fault network LAN down for=10min"],
     ["Stop-VM erp -TurnOff", "Start-VM erp", "advance 5s", "fault host * crash"],
+    ["Stop-ClusterGroup erp", "Move-ClusterVirtualMachineRole erp -Node B"],
 ]
 
 
