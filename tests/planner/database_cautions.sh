@@ -73,11 +73,12 @@ for files in 'sized.csv hosts.csv' sized.scn sized.db; do
 done
 
 # --- each way to make a database ---
-expect 0 '' "$wsfcsim" serve imported.scn --db served.db -- true
+# With the default clock, a server on a busy computer would save a later moment, which has other heartbeats.
+expect 0 '' "$wsfcsim" serve imported.scn --clock virtual --db served.db -- true
 expect 0 '' "$wsfcsim" shell imported.scn --db shell.db </dev/null
 expect 0 '' sqlite3 run.db '.backup copy.db'
 echo 'save saved.scn' | "$wsfcsim" shell imported.scn >out
-echo 'save served.scn' | "$wsfcsim" serve imported.scn -- "$wsfcsim" shell >out 2>&1
+echo 'save served.scn' | "$wsfcsim" serve imported.scn --clock virtual -- "$wsfcsim" shell >out 2>&1
 for file in served.db shell.db copy.db saved.scn served.scn; do
   alike imported.scn $file '--lose each --no-guesses'
 done
