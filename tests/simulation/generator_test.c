@@ -156,6 +156,7 @@ static void heal_a_long_shutdown(struct isolation *isolation, const void *contex
                      "provider \"Cluster Name\" offline=90min\nshutdown N1");
   run.guaranteed = false; /* or the session would heal twice */
   liveness_check(&run);
+  run_end(&run);
 }
 
 Test(generator, healing_brings_back_a_host_whose_shutdown_takes_more_than_an_hour) {
