@@ -354,7 +354,7 @@ set(slow_tests
   fault_matrix allocation_sweep storage_sweep refusal_sweep commit_sweep migration_outcome every_subcommand known_calls
   generated_fault_studies several_objects agent_shapes planner_routes shown_databases conversion
   drain_orders many_objects separate_worlds gaps_of_programs downtime_histories
-  sandbox_keeping sandbox_ways_in sandbox_databases sandbox_random_changes sandbox_interruptions
+  sandbox_keeping sandbox_ways_in sandbox_databases sandbox_random_changes sandbox_interruptions released_marks
   # It asks a server what the test specification asks the library.
   specification_served
   # It waits in real time.

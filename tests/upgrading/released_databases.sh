@@ -208,6 +208,26 @@ check_0_11_0() {
   expect 0 '^N4 +Up' say 'fault partition N1,N2,N3,N5 N4 mended' 'advance 1h' Get-ClusterNode
 }
 
+check_0_12_0() {
+  check_0_11_0
+
+  # `run --db` made this database from cautions.scn.
+  unpack cautions
+  for caution in '^1 VM is left out .*: UNKNOWN' 'only memory and processor counts' 'HV3 is already down' 'HV4 is paused' \
+    'would need 110 % of the processors'; do
+    expect 0 "$caution" "$wsfcsim" whatif t.db --lose each
+  done
+  expect 0 '' say 'advance 1h'
+  expect 0 '^1 VM is left out .*: UNKNOWN' "$wsfcsim" whatif t.db --lose each
+
+  # The release converted this database from format 2, and stored the defaults of 0.2 in it.
+  unpack converted
+  expect 3 '^Not checked.* only the memory is known' "$wsfcsim" whatif t.db --mobility --check
+  expect 0 '^ *45 +400 +10 +20$' \
+    say 'Get-Cluster | Format-Table ClusSvcHangTimeout,ClusterLogSize,RouteHistoryLength,ShutdownTimeoutInMinutes'
+  expect 0 '^107373133824,2147483648$' say "(Get-Volume | Where-Object FileSystem -eq CSVFS).SizeRemaining -join ','"
+}
+
 "check_$(echo "$release" | tr . _)" || bad=$((bad + 1))
 
 # --- databases ---

@@ -10,8 +10,8 @@ rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
 # shellcheck source=tests/support/earlier_results.sh
 . "$root/tests/support/earlier_results.sh"
 export WSFCSIM_STATE="$work/state"
-version=${old##*-} today=$("$wsfcsim" --version | sed 's/.* \([0-9]*\.[0-9]*\)\..*/\1/')
-release=${version%.*}
+folder=${old##*/} version=${old##*-} program=$("$wsfcsim" --version | cut -d ' ' -f 2)
+release=${version%.*} today=${program%.*}
 
 # has_notes COUNT: the last command has named the release in so many notes, or in none if that is today's.
 has_notes() {
@@ -70,7 +70,9 @@ check_session() {
 
 # A replay refuses a gap between two entries, and says so if it has not reached the last one.
 check_journal() {
-  expect 0 "wsfcsim $version.* replayed by its times under the rules of $today," "$wsfcsim" replay "$1"
+  by_times="wsfcsim $version.* replayed by its times under the rules of $today,"
+  [ "$folder" != "release-$program" ] || by_times='' # the version that wrote it compares the digest instead
+  expect 0 "$by_times" "$wsfcsim" replay "$1"
   has_notes 1
   has_invalid "$1"
   expect 1 '' grep 'did not end the journal' said
@@ -113,6 +115,7 @@ check_whatif_folders() {
 
 check_scenario() {
   case $version/${1##*/} in
+  0.12.0/saved-warnings.scn) ;; # only_in_0_12_0 runs it
   */saved*.scn | */half-a-cluster.scn) check_session "$1" ;;
   */sized.scn) expect 0 '^N\+1: ' "$wsfcsim" whatif "$1" --lose each ;;
   */study-lose.scn) expect 0 '^N\+1: .* within 296.0 s' "$wsfcsim" whatif "$1" ;;
@@ -126,7 +129,7 @@ check_scenario() {
   0.3.0/*) expect 0 'note: written for the rules of wsfcsim 0.3 or earlier' "$wsfcsim" run "$1" ;;
   */captured.scn | */imported.scn | */collected.scn | */calibrated.scn)
     expect 0 ' 0 differences' "$wsfcsim" run "$1"
-    has_notes 1
+    has_notes "$(grep -c '^defaults ' "$1")" # since 0.12.0, these files do not have that line and get no note
     ;;
   *) expect 0 ' 0 differences' "$wsfcsim" run "$1" ;;
   esac
@@ -200,6 +203,33 @@ only_in_0_11_0() {
   expect 0 'the memory of the hosts and VMs is assumed' "$wsfcsim" whatif "$old/scenarios/captured.scn" --lose each
 }
 
+# ends_anyhow ARGUMENT...: the exit code may be that of a failed test, but not that of an unusable file.
+ends_anyhow() {
+  "$wsfcsim" "$@"
+  [ $? -le 1 ]
+}
+
+only_in_0_12_0() {
+  only_in_0_11_0
+
+  # Both files have a check that holds before the cluster has noticed a fault, faults that never happen, a gap and a refused line.
+  expect 0 ': 25 commands, .* digest 5b756adb51df8c28$' ends_anyhow run "$old/scenarios/saved-warnings.scn"
+  expect 0 '^a14316bb2cc24356$' ends_anyhow replay "$old/warnings.journal"
+
+  # A line `properties` sets what most objects share, and a later line sets the exception.
+  ask_server "$old/scenarios/captured.scn" "(Get-ClusterGroup app,dc,web).FailoverPeriod -join ','" '^3,3,3$'
+  ask_server "$old/scenarios/captured.scn" "(Get-ClusterGroup app,dc,web).Priority -join ','" '^2000,3000,2000$'
+
+  # The explanation of a trial runs it again, so it shows that the study began with compression.
+  cp -R kept/arms-results .
+  for line in '^Warning: the memory of the hosts is assumed' 'migration of web took 7.6 s.* with compression'; do
+    expect 0 "$line" "$wsfcsim" whatif --merge "$old/arms" --out arms-results
+  done
+  same_tables kept/arms-results arms-results
+  same_database kept/arms-results arms-results
+  keeps_values kept/arms-results arms-results "path <> '\$.answer'"
+}
+
 for file in "$old"/*.journal; do
   check_journal "$file"
 done
@@ -208,7 +238,7 @@ for file in "$old"/scenarios/*.scn; do
 done
 check_shards
 [ ! -f "$old/whatif-folders.tar.gz" ] || check_whatif_folders
-own=only_in_$(echo "$version" | tr . _)
+own=only_in_$(echo "${folder#release-}" | tr . _)
 ! command -v "$own" >/dev/null || "$own"
 
 echo "$bad failed"

@@ -24,7 +24,7 @@ grade() {
   awk '/^wsfcsim submission/ { close(file); file = sprintf("class/%03d.txt", ++count) } file { print >file }' "$old/$1"
   shift
   "$wsfcsim" lab grade class --format csv "$@" 2>notes | tr -d '"' >rows.csv
-  expect 1 '' grep -v -e '^Trainee,' -e ",$note\$" rows.csv
+  expect 1 '' grep -v -e '^Trainee,' -e ",$note\$" -e ",$note; the trainee saw: " rows.csv
   cut -d , -f 1-5 rows.csv >grades.csv
   sed -E 's/^([^,]*,[^,]*),.*,class\/[0-9]+\.txt,(yes|no),([0-9]+),([0-9]+),.*/\1,\3 of \4/' rows.csv >goals.csv
 }
@@ -66,10 +66,11 @@ check_progress() {
   rm -rf state && cp -R "$labs/$1" state
   expect 0 ' solved +start-an-offline-role ' "$wsfcsim" lab list
   expect 0 ' 1 solved and 1 unfinished' "$wsfcsim" lab submit --trainee Ann --out course.txt
-  { cat "$labs/$1/solved/start-an-offline-role.txt" && echo 'result: solved'; } >solving.txt
+  { grep -v '^result:' "$labs/$1/solved/start-an-offline-role.txt" && echo 'result: solved'; } >solving.txt
   sed -n '5,/^result:/p' course.txt >submitted.txt
   expect 0 '' diff solving.txt submitted.txt
-  expect 0 '^1$' grep -c '^result:' course.txt
+  stored_results=$(grep -c '^result:' "$labs/$1/started/drain-before-a-reboot.txt")
+  expect 0 "^$((stored_results + 1))\$" grep -c '^result:' course.txt
   expect 1 "^Ann +start-an-offline-role +solved .*$note" "$wsfcsim" lab grade course.txt
 
   expect 0 "repeated; $2 checks" continue_lab
@@ -120,17 +121,34 @@ if [ -e "$labs/own-lab.scn" ]; then
   expect 0 '^1 submission: 1 solved' "$wsfcsim" lab grade "$labs/own-right.txt" --labs "$labs/own-lab.scn"
   expect 1 ' not solved +2 of 2 ' "$wsfcsim" lab grade "$labs/own-wrong.txt" --labs "$labs/own-lab.scn"
 fi
-case $release in
+case ${folder#release-} in
 0.6.0) check_one labs/misspelt-submission.txt Ann,misspelt-lab,solved,5,5 --labs "$labs/misspelt-lab.scn" ;;
 0.9.0)
   check_one labs/history-submission.txt 'Ann,history-lab,not solved,4,5' --labs "$labs/history-lab.scn"
   expect 0 '^3 submissions: 3 solved' "$wsfcsim" lab grade "$labs/wrongly-solved"
   ;;
-0.10.0 | 0.11.0)
+0.10.0 | 0.11.0 | 0.12.0)
   check_one labs/lists-submission.txt 'Ann,lists-lab,not solved,3,4' --labs "$labs/lists-lab.scn"
   expect 0 'B was stopped by hand' cat rows.csv
   ;;
 esac
+if [ "$folder" = release-0.12.0 ]; then
+  for row in 'first-live-migration +solved' 'drain-before-a-reboot +not solved'; do
+    expect 1 "^Ann Lee +$row .*$note" "$wsfcsim" lab grade "$labs/exam-course.txt"
+  done
+
+  # This file has two attempts at one lab, and ends with the commands of a sandbox.
+  for row in 'start-an-offline-role +solved +1 of 1' 'start-an-offline-role +no work .*' 'drain-before-a-reboot +not solved .*'; do
+    expect 1 "^Ann +$row +1 +no" "$wsfcsim" lab grade "$labs/new-trainee.txt"
+  done
+
+  # The hint of an earlier attempt still counts.
+  rm -rf state && cp -R "$labs/progress" state
+  for lab in start-an-offline-role drain-before-a-reboot; do
+    expect 0 '' sh -c "echo 'submit $lab.txt' | '$wsfcsim' lab start $lab --trainee Ann"
+    expect 0 '^hints: 1$' cat $lab.txt
+  done
+fi
 
 echo "$bad failed"
 [ "$bad" = 0 ]

@@ -117,6 +117,26 @@ void test('work that the page of 0.11.0 stored continues, and its solving attemp
     );
   }));
 
+void test('work that the page of 0.12.0 stored continues, with the help that counts', () =>
+  visitWith(writePage('course.html'), '../../release-0.12.0/labs/browser.json', async (lab) => {
+    await lab.tile('NODE2', 'VM4').waitFor();
+    await lab.setSpeed(600);
+    await lab.run('Restart-Computer NODE1 -Force -Wait');
+    await lab.run('Resume-ClusterNode NODE1');
+    await lab.page.getByText('Lab solved').waitFor();
+
+    // Ann saw a hint in the attempt before the solving one, and the solution in the attempt after it.
+    await lab.open(/ 1\. /);
+    await lab.page.getByText('You solved this lab in another attempt').waitFor();
+    await lab.run('Start-ClusterGroup INTRANET');
+    await lab.page.getByText('Lab solved').waitFor();
+    const grades = gradesOf(await lab.submitAll('Ann'));
+    assert.match(grades, /^Ann +start-an-offline-role +solved +1 of 1 +1 +no/m);
+    assert.match(grades, /^Ann +drain-before-a-reboot +solved +7 of 7 +1 +no/m);
+    await lab.open(/Two nodes and one/);
+    await assertState(lab, 'NODE2', 'Paused');
+  }));
+
 /** The storage of a trainee who has solved this lab with the recorded work of 0.3.0. Returns its path. */
 function storageOfRecordedWork(name: string): string {
   const recorded = readFileSync(join(VECTORS, '../../release-0.3.0/labs/browser-work.txt'), 'utf8');
@@ -229,7 +249,7 @@ void test('work that does not replay stays available', () =>
     (json) => json.replace('+Get-ClusterNode A', '+Get-ClusterNode X'),
   ));
 
-void test('an examination of 0.11.0 continues, and no other one gets its work', async () => {
+async function assertExamContinues(release: string): Promise<void> {
   const labs = ['first-live-migration', 'drain-before-a-reboot'].map((name) =>
     join(setting('WSFCSIM_SOURCE'), `scenarios/labs/${name}.scn`),
   );
@@ -237,7 +257,7 @@ void test('an examination of 0.11.0 continues, and no other one gets its work', 
   // Both examinations must get the same storage.
   await visitWith(
     `${await servePages()}exam.html`,
-    '../../release-0.11.0/labs/exam-browser.json',
+    `../../release-${release}/labs/exam-browser.json`,
     async (lab) => {
       await assertState(lab, 'NODE1', 'Paused');
       const grades = gradesOf(await lab.submitAll('Ann Lee'));
@@ -250,4 +270,9 @@ void test('an examination of 0.11.0 continues, and no other one gets its work', 
       await assertState(lab, 'NODE1', 'Up');
     },
   );
-});
+}
+
+// Since 0.12.0, the keys have the examination's name, which today's page must derive in the same way.
+for (const release of ['0.11.0', '0.12.0'])
+  void test(`an examination of ${release} continues, and no other one gets its work`, () =>
+    assertExamContinues(release));
