@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(wsfcsim VERSION 0.12.0 LANGUAGES C DESCRIPTION "Simulator and reference model of Windows failover clusters")
+project(wsfcsim VERSION 0.13.0 LANGUAGES C DESCRIPTION "Simulator and reference model of Windows failover clusters")
 
 option(WSFCSIM_TESTS "Build all tests (needs Criterion); without it, ctest runs only the scenarios" OFF)
 option(WSFCSIM_FUZZ "Build the fuzz entries for libFuzzer (needs clang)" OFF)

@@ -6,7 +6,7 @@ description: >-
 
 inputs:
   tag:
-    description: The tag of the release, such as v0.12.0. The default is the tag that selects this action.
+    description: The tag of the release, such as v0.13.0. The default is the tag that selects this action.
     default: ''
   url:
     description: The folder with the files of the release. The default is the release in this action's repository.

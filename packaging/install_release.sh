@@ -13,7 +13,7 @@ chmod a+rx "$work" # apt reads the packages as a user of its own
 download() {
   curl --fail --silent --show-error --location --retry 3 --output "$work/$1" "$url/$1" ||
     {
-      echo "$url/$1: expected a file of a release; select a release's tag, such as v0.12.0." >&2
+      echo "$url/$1: expected a file of a release; select a release's tag, such as v0.13.0." >&2
       echo 'The repository must be public, because no token is sent.' >&2
       exit 1
     }

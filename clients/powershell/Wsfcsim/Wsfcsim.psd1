@@ -1,6 +1,6 @@
 @{
     RootModule = 'Wsfcsim.psm1'
-    ModuleVersion = '0.12.0'
+    ModuleVersion = '0.13.0'
     GUID = '0f6b7c52-5d1e-4f0a-9a43-6f1f8f2f0f3e'
     Author = 'the wsfcsim project'
     CompanyName = 'wsfcsim'

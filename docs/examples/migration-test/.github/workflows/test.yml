@@ -6,7 +6,7 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v5
-      - uses: OWNER/wsfcsim@v0.12.0
+      - uses: OWNER/wsfcsim@v0.13.0
       - run: sudo apt-get install -y cmake pkg-config libcriterion-dev
       - run: cmake -B build
       - run: cmake --build build
