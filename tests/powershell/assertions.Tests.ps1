@@ -209,6 +209,12 @@ Write-Error 'the script''s own'
     }
 }
 
+Describe 'The exit code of a script' {
+    It 'is kept after #Requires has imported a module' {
+        (Invoke-Strict "#Requires -Modules Storage`nexit 7").Code | Should -Be 7
+    }
+}
+
 Describe 'A mock object of the type CimInstance' {
     It 'binds to the parameters of that type' {
         Mock Get-ClusterGroupSet { New-MockObject -Type Microsoft.Management.Infrastructure.CimInstance }

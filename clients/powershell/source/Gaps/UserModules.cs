@@ -43,6 +43,8 @@ namespace Wsfcsim
                 StandInFile.Redirect(lookup);
             if (Library.IsRehearsal)
                 Rehearsal.Prepare(lookup);
+            if (lookup.Command is ExternalScriptInfo script)
+                ScriptExitCode.Keep(script);
             JobCmdlets.Prepare(lookup);
             if (AnsibleModules.StandIn(lookup.Command) is ScriptBlock standIn)
                 lookup.CommandScriptBlock = standIn;

@@ -6,7 +6,6 @@ using System.Collections.Concurrent;
 using System.IO;
 using System.Linq;
 using System.Management.Automation;
-using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Microsoft.FailoverClusters.PowerShell;
@@ -96,9 +95,7 @@ namespace Wsfcsim
             OpenJobs.HearCommand(lookup.Command?.Name ?? "");
             if (lookup.Command is ExternalScriptInfo or FunctionInfo { ModuleName: not ("" or "Wsfcsim") })
                 ScriptActs.Expect((lookup.Command as FunctionInfo)?.ScriptBlock.File ?? lookup.Command.Source);
-            if (lookup.Command is ExternalScriptInfo script)
-                KeepExitCode(script);
-            else if (lookup.Command?.Name == "Start-ThreadJob")
+            if (lookup.Command?.Name == "Start-ThreadJob")
                 RunningJobs.HasThreadJobs = true;
             else if (lookup.Command?.Name == "Resume-ClusterNode" && MissingNames.WasToRun())
                 Tell("resumes", ScriptPlace.Current()); // with wrong arguments, the cluster never sees it
@@ -124,34 +121,6 @@ namespace Wsfcsim
                     Scripts.GetValue(script, _ => ReadScript(script, frame, frame == frames[0]));
             ScriptActs.ReadLoadedFiles();
             Library.Peek("#at " + ScriptPlace.Current().Replace('\n', ' '));
-        }
-
-        // `pwsh -File` lets the first script that starts set the exit code. With #Requires, that would be a module's.
-        private static void KeepExitCode(ExternalScriptInfo script)
-        {
-            const string SetsExitCode = "ScriptCommandProcessorShouldRethrowExit";
-            object? context = RunningScript.Context;
-            if (RunningScript.Internal(context, SetsExitCode) is not true)
-                return;
-            RunningScript.SetInternal(context, SetsExitCode, false);
-            try
-            {
-                MethodInfo? import = RunningScript
-                    .Internal(context, "CommandDiscovery")
-                    ?.GetType()
-                    .GetMethod("VerifyRequiredModules", BindingFlags.NonPublic | BindingFlags.Static);
-                object?[] arguments = { script, context };
-                Array.Resize(ref arguments, import?.GetParameters().Length ?? 0); // later versions have options
-                import?.Invoke(null, arguments);
-            }
-            catch (TargetInvocationException)
-            {
-                // PowerShell meets the error again, and reports it in its own way.
-            }
-            finally
-            {
-                RunningScript.SetInternal(context, SetsExitCode, true);
-            }
         }
 
         private static object ReadScript(string script, CallStackFrame frame, bool isOutermost)
