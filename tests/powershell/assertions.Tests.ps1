@@ -213,6 +213,23 @@ Describe 'The exit code of a script' {
     It 'is kept after #Requires has imported a module' {
         (Invoke-Strict "#Requires -Modules Storage`nexit 7").Code | Should -Be 7
     }
+
+    It 'is 1 after a false assertion under <Preference>, and <Parameter>' -ForEach @(
+        @{ Preference = 'SilentlyContinue'; Parameter = '' }
+        @{ Preference = 'Ignore'; Parameter = '-ErrorAction Ignore' }
+        @{ Preference = 'Continue'; Parameter = '-ErrorAction SilentlyContinue' }
+    ) {
+        $run = Invoke-Strict @"
+`$ErrorActionPreference = '$Preference'
+function Test-Owner { Assert-Wsfcsim $false_ $Parameter }
+try { Test-Owner } catch { 'caught ' + `$_.FullyQualifiedErrorId }
+Test-Owner
+'went' + ' on'
+"@
+        $run.Code | Should -Be 1 -Because $run.Text
+        $run.Text | Should -Match '(?s)caught AssertionFailed.*check failed'
+        $run.Text | Should -Not -Match 'went on'
+    }
 }
 
 Describe 'A mock object of the type CimInstance' {

@@ -42,6 +42,7 @@ namespace Wsfcsim
             "Runspaces.LocalPipeline:GetExecutionContextFromTLS",
             "Runspaces.Runspace:ExecutionContext",
             "Runspaces.Runspace:RunspaceList",
+            "RuntimeException:SuppressPromptInInterpreter",
             "SessionStateInternal:CurrentScope",
             "SessionStateInternal:GlobalScope",
             "TypeAccelerators:builtinTypeAccelerators",

@@ -28,8 +28,16 @@ namespace Wsfcsim
             );
 
         // ThrowTerminatingError would end only the statement, and a plain script would go on and exit with 0.
-        private static RuntimeException Thrown(ErrorRecord error) =>
-            new(error.Exception.Message, error.Exception, error) { WasThrownFromThrowStatement = true };
+        private static RuntimeException Thrown(ErrorRecord error)
+        {
+            RuntimeException thrown = new(error.Exception.Message, error.Exception, error)
+            {
+                WasThrownFromThrowStatement = true,
+            };
+            // SilentlyContinue and Ignore swallow even a throw statement, but not the error of -ErrorAction Stop.
+            RunningScript.SetInternal(thrown, "SuppressPromptInInterpreter", true);
+            return thrown;
+        }
 
         // PowerShell has taken the quotes from: check resource 'Virtual Machine web' State Online
         private string Text =>
