@@ -38,6 +38,13 @@ Describe 'The hosts'' tick count' {
         $watch.Elapsed.Hours | Should -Be 1
     }
 
+    It 'takes a stopwatch of compiled code in a typed parameter, and stops that very one' {
+        function Stop-Watch([System.Diagnostics.Stopwatch] $Watch) { $Watch.IsRunning; $Watch.Stop(); $Watch.IsRunning; $Watch.Elapsed }
+        $compiled = [Diagnostics.Stopwatch].BaseType::StartNew()
+        $seen = Stop-Watch $compiled
+        $seen | Should -Be $true, $false, $compiled.Elapsed
+    }
+
     It 'lets Measure-Command take input, and set the variables of its caller' {
         $sum = 0
         (1, 2 | Measure-Command { $sum += $_; Step-SimulatedTime 1h }).Hours | Should -Be 2

@@ -13,11 +13,21 @@ namespace Wsfcsim.Windows
             _real,
             _lead; // at the last reading
 
+        private readonly Stopwatch? _original;
         private TimeSpan _earlier;
         private TimeSpan? _started;
 
-        public new bool IsRunning => _started != null;
-        public new TimeSpan Elapsed => _earlier + (_started is TimeSpan started ? Now - started : TimeSpan.Zero);
+        public HostStopwatch() { }
+
+        /// <summary>
+        /// PowerShell converts a stopwatch of compiled code through this constructor. On Windows there is only one
+        /// object, so the result reads, starts and stops the original.
+        /// </summary>
+        public HostStopwatch(Stopwatch original) => _original = original;
+
+        public new bool IsRunning => _original?.IsRunning ?? _started != null;
+        public new TimeSpan Elapsed =>
+            _original?.Elapsed ?? _earlier + (_started is TimeSpan started ? Now - started : TimeSpan.Zero);
         public new long ElapsedMilliseconds => (long)Elapsed.TotalMilliseconds;
         public new long ElapsedTicks => ToTimestamp(Elapsed);
 
@@ -64,18 +74,21 @@ namespace Wsfcsim.Windows
         public new void Start()
         {
             base.Start();
+            _original?.Start();
             _started ??= Now;
         }
 
         public new void Stop()
         {
             base.Stop();
+            _original?.Stop();
             (_earlier, _started) = (Elapsed, null);
         }
 
         public new void Reset()
         {
             base.Reset();
+            _original?.Reset();
             (_earlier, _started) = (TimeSpan.Zero, null);
         }
 
