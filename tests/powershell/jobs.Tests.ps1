@@ -186,6 +186,27 @@ Describe 'A job of Hyper-V' {
         Assert-Wsfcsim await role SQL01 OwnerNode NODE2 within 1min
     }
 
+    It 'has the times of the hosts'' clock' {
+        $before = Get-Date
+        $job = Move-VM SQL01 NODE2 -AsJob
+        $job.PSEndTime | Should -BeNullOrEmpty
+        Step-SimulatedTime 1h
+        ($job.PSBeginTime - $before).TotalSeconds | Should -BeGreaterOrEqual 0
+        Reset-Lab
+        $direct = Measure-Second { Move-VM SQL01 NODE2 }
+        $seconds = ($job.PSEndTime - $job.PSBeginTime).TotalSeconds
+        $seconds | Should -BeGreaterThan ($direct - 0.1)
+        $seconds | Should -BeLessThan 60
+    }
+
+    It 'has no progress, which is a gap' {
+        $job = Move-VM SQL01 NODE2 -AsJob
+        $null = $job | Format-List * | Out-String
+        Get-SimulatedGap | Should -BeNullOrEmpty
+        $null = $job.Progress[-1].PercentComplete
+        (Get-SimulatedGap).Name | Should -Be CommandJob.Progress
+    }
+
     It 'fails when its cluster is replaced' {
         $job = Move-VM SQL01 NODE2 -AsJob
         Reset-Lab
@@ -193,5 +214,35 @@ Describe 'A job of Hyper-V' {
         { Receive-Job $job -Wait -ErrorAction Stop } | Should -Throw '*was replaced*'
         Step-SimulatedTime 1min
         Get-Owner SQL01 | Should -Be NODE1
+    }
+}
+
+Describe 'A remote job' {
+    BeforeEach { Reset-Lab }
+    AfterEach { Get-Job | Remove-Job -Force }
+
+    # Start-Job gives these results.
+    It 'is <State> after <Block>' -ForEach @(
+        @{ Block = { 'step 1'; throw 'step 2 failed' }; State = 'Failed'; Reason = 'step 2 failed'; Received = 'step 1', 'step 2 failed' }
+        @{ Block = { Write-Error complaint }; State = 'Completed'; Received = 'complaint' }
+        @{ Block = { Write-Error complaint; Write-Error stop -ErrorAction Stop }; State = 'Failed'; Reason = 'stop'; Received = 'complaint', 'stop' }
+    ) {
+        $job = Invoke-Command NODE2 $Block -AsJob | Wait-Job
+        $job.State, $job.ChildJobs[0].State | Should -Be $State, $State
+        $job.JobStateInfo.Reason | Should -BeNullOrEmpty
+        $job.ChildJobs[0].JobStateInfo.Reason.Message | Should -Be $Reason
+        Receive-Job $job 2>&1 | ForEach-Object { "$_" } | Should -Be $Received
+    }
+
+    It 'fails for the host that does not answer' {
+        Assert-Wsfcsim fault host NODE3 crash
+        $job = Invoke-Command NODE2, NODE3 { 1 } -AsJob
+        @($job) + $job.ChildJobs | ForEach-Object State | Should -Be Failed, Completed, Failed
+        $job.ChildJobs[1].JobStateInfo.Reason.Message | Should -BeLike '*does not answer*'
+    }
+
+    It 'has the times of the hosts'' clock' {
+        $job = Invoke-Command NODE2, NODE3 { Step-SimulatedTime 1h } -AsJob
+        @($job) + $job.ChildJobs | ForEach-Object { ($_.PSEndTime - $_.PSBeginTime).Hours } | Should -Be 2, 1, 1
     }
 }

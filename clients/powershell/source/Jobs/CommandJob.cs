@@ -30,10 +30,13 @@ namespace Wsfcsim
         private bool _hadOutput,
             _hadError;
 
+        private Exception? _failure; // what has ended a remote block, or has kept it from running
+
         private CommandJob(string command, string? name, string location)
             : base(command, name)
         {
             _location = location;
+            PSBeginTime = HostClock.Now(); // SetJobState stamps the real time only where there is none
         }
 
         private IEnumerable<CommandJob> Children => ChildJobs.Cast<CommandJob>();
@@ -66,7 +69,17 @@ namespace Wsfcsim
             {
                 OpenJobs.HearLookAtState();
                 JobClock.Poll([this]);
-                return base.JobStateInfo;
+                // Receive-Job must not see the reason, or it would repeat the error under another ID.
+                return _failure == null ? base.JobStateInfo : new JobStateInfo(base.JobStateInfo.State, _failure);
+            }
+        }
+
+        public new PSDataCollection<ProgressRecord> Progress
+        {
+            get
+            {
+                PropertyGaps.Read(new PropertyGap(nameof(CommandJob), nameof(Progress)));
+                return base.Progress;
             }
         }
 
@@ -79,7 +92,7 @@ namespace Wsfcsim
             if (_steps?.Abandon() != true)
                 return;
             Gaps.Record(GapKind.Behaviour, "stopping a running job of Hyper-V");
-            SetJobState(JobState.Stopped);
+            EndAs(JobState.Stopped);
         }
 
         /// <summary>Null unless the cmdlet has begun a job.</summary>
@@ -99,6 +112,7 @@ namespace Wsfcsim
             if (!Running.TryGetValue(caller, out CommandJob? job))
                 return;
             job.PSJobTypeName = "RemoteJob";
+            job.Children.LastOrDefault()?.EndChild();
             job.ChildJobs.Add(new CommandJob(job.Command, null, computer));
         }
 
@@ -111,11 +125,17 @@ namespace Wsfcsim
 
         private void SetFinalState()
         {
-            foreach (CommandJob child in Children)
-                child.SetFinalState();
-            bool failed =
-                (_hadError && !_hadOutput) || Children.Any(one => ((Job)one).JobStateInfo.State == JobState.Failed);
-            SetJobState(failed ? JobState.Failed : JobState.Completed);
+            Children.LastOrDefault()?.EndChild();
+            bool failed = (_hadError && !_hadOutput) || Children.Any(one => one._failure != null);
+            EndAs(failed ? JobState.Failed : JobState.Completed);
+        }
+
+        private void EndChild() => EndAs(_failure != null ? JobState.Failed : JobState.Completed);
+
+        private void EndAs(JobState state)
+        {
+            PSEndTime = HostClock.Now();
+            SetJobState(state);
         }
 
         /// <summary>Writes the job, if one has begun.</summary>
@@ -149,7 +169,8 @@ namespace Wsfcsim
             }
         }
 
-        internal static void WriteError(Cmdlet caller, ErrorRecord error)
+        /// <summary>The error fails a remote job, unless its block has gone on.</summary>
+        internal static void WriteError(Cmdlet caller, ErrorRecord error, bool blockGoesOn = false)
         {
             if (Of(caller) is not CommandJob job)
             {
@@ -159,6 +180,8 @@ namespace Wsfcsim
             // This gives the error the ID and the position that it has without -AsJob.
             if (caller is ClusterCmdlet cmdlet)
                 SetInvocationInfo?.Invoke(error, [cmdlet.MyInvocation]);
+            if (job.Current != job && !blockGoesOn)
+                job.Current._failure ??= new RuntimeException($"{error}", error.Exception, error);
             job.Current._hadError = true;
             job.Current.Error.Add(error);
         }

@@ -142,7 +142,9 @@ namespace Wsfcsim
                 writes.Enqueue(() => CommandJob.Write(caller, copy));
             };
             shell.Streams.Error.DataAdded += (sender, added) => ShownErrors.Locate(shell.Streams.Error[added.Index]);
-            Forward(shell.Streams.Error, error => CommandJob.WriteError(caller, ErrorRecords.KeepId(error)));
+            Forward(shell.Streams.Error, error =>
+                CommandJob.WriteError(caller, ErrorRecords.KeepId(error), blockGoesOn: true)
+            );
             Forward(shell.Streams.Warning, record => caller.WriteWarning(record.Message));
             Forward(shell.Streams.Verbose, record => caller.WriteVerbose(record.Message));
             Forward(shell.Streams.Information, caller.WriteInformation);
