@@ -246,3 +246,51 @@ Describe 'A remote job' {
         @($job) + $job.ChildJobs | ForEach-Object { ($_.PSEndTime - $_.PSBeginTime).Hours } | Should -Be 2, 1, 1
     }
 }
+
+Describe 'Wait-Event' {
+    BeforeEach { Reset-Lab }
+    AfterEach {
+        Get-EventSubscriber | Unregister-Event
+        Get-Event | Remove-Event
+        Get-Job | Remove-Job -Force
+        Clear-SimulatedGap
+    }
+
+    It 'ends with its own job: <Wait>' -ForEach @(
+        @{ Wait = { Wait-Event moved }; Subscription = @{ SourceIdentifier = 'moved' } }
+        @{ Wait = { Wait-Event -Timeout 600 }; Subscription = @{ SourceIdentifier = 'moved' } }
+        @{ Wait = { do { $one = Wait-Event mov* -Timeout 0 } until ($one); $one }; Subscription = @{ SourceIdentifier = 'moved' } }
+        @{ Wait = { Wait-Event moved -Timeout 600 }; Subscription = @{ Action = { New-Event moved } } }
+    ) {
+        $endless, $job = (Wait-VM APP -AsJob), (Move-VM SQL01 NODE2 -AsJob)
+        $null = Register-ObjectEvent $job StateChanged @Subscription
+        Measure-Second { (& $Wait).SourceIdentifier | Should -Be moved } | Should -BeLessThan 15
+        $job.State, $endless.State, (Get-Owner SQL01) | Should -Be Completed, Running, NODE2
+    }
+
+    It 'counts -Timeout in the hosts'' time' {
+        Assert-Wsfcsim fault vm SQL01 hangs
+        $job = Move-VM SQL01 NODE2 -AsJob
+        Register-ObjectEvent $job StateChanged moved
+        [int](Measure-Second { Wait-Event moved -Timeout 120 | Should -BeNullOrEmpty }) | Should -Be 120
+        $job.State | Should -Be Running
+        (Wait-Event moved).SourceEventArgs.JobStateInfo.State | Should -Be Failed
+    }
+
+    It 'gets one event of a job that has ended at once' {
+        $job = Invoke-Command NODE2 { 1 } -AsJob
+        Register-ObjectEvent $job StateChanged done
+        (Wait-Event done -Timeout 10).Sender.State | Should -Be Completed
+        Remove-Event done
+        Wait-Event done -Timeout 0 | Should -BeNullOrEmpty
+    }
+
+    It 'waits for a timer in real time' {
+        $job = Move-VM SQL01 NODE2 -AsJob
+        Register-ObjectEvent $job StateChanged moved
+        $timer = [Timers.Timer]@{ Interval = 200; AutoReset = $false }
+        Register-ObjectEvent $timer Elapsed tick
+        $timer.Start()
+        (Wait-Event tick -Timeout 60).SourceIdentifier, $job.State | Should -Be tick, Running
+    }
+}

@@ -24,7 +24,8 @@ namespace Wsfcsim
         private readonly string _location;
         private readonly TimeSpan _began = OpenJobs.Now();
         private JobSteps? _steps;
-        private bool _isReturned;
+        private bool _isReturned,
+            _hasWaited;
 
         // Receive-Job can empty the streams before the job ends.
         private bool _hadOutput,
@@ -123,6 +124,16 @@ namespace Wsfcsim
                 SetFinalState();
         }
 
+        /// <summary>
+        /// Raises StateChanged again for a job that had ended when its command returned. On Windows it would still
+        /// have been running when the script subscribed to that event.
+        /// </summary>
+        internal void RepeatEarlyEnd()
+        {
+            if (!_hasWaited)
+                SetJobState(base.JobStateInfo.State);
+        }
+
         private void SetFinalState()
         {
             Children.LastOrDefault()?.EndChild();
@@ -147,6 +158,7 @@ namespace Wsfcsim
             lock (Library.Lock)
             {
                 job._isReturned = true;
+                job._hasWaited = job.IsWaiting;
                 if (job.IsWaiting)
                     job.SetJobState(JobState.Running);
                 else

@@ -18,16 +18,20 @@ namespace Wsfcsim
             if (((lookup.Command as AliasInfo)?.ResolvedCommand ?? lookup.Command) is not CmdletInfo cmdlet)
                 return;
             Type? type = cmdlet.ImplementingType;
-            if (type?.IsSubclassOf(typeof(JobCmdletBase)) != true || !MissingNames.WasToRun())
+            bool takesJobs = type?.IsSubclassOf(typeof(JobCmdletBase)) == true;
+            Type? replacement =
+                type == typeof(WaitJobCommand) ? typeof(WaitJob)
+                : type == typeof(ReceiveJobCommand) ? typeof(ReceiveJob)
+                : type?.FullName == WaitEvent.RealClass ? typeof(WaitEvent)
+                : null;
+            if ((!takesJobs && replacement == null) || !MissingNames.WasToRun())
                 return;
-            JobClock.Poll(JobSteps.WaitingJobs);
-            if (type != typeof(WaitJobCommand) && type != typeof(ReceiveJobCommand))
+            if (takesJobs)
+                JobClock.Poll(JobSteps.WaitingJobs);
+            if (replacement == null)
                 return;
             // A pipeline's commands are looked up before its first one has started a job, so they are always replaced.
-            lookup.Command = new CmdletInfo(
-                cmdlet.Name,
-                type == typeof(WaitJobCommand) ? typeof(WaitJob) : typeof(ReceiveJob)
-            );
+            lookup.Command = new CmdletInfo(cmdlet.Name, replacement);
             RunningScript.SetInternal(lookup.Command, "Context", RunningScript.Context);
         }
 
