@@ -123,6 +123,30 @@ expect 0 'Set-StandIn -Class Win32_Share' cat draft.ps1
 expect 0 '^passed: 1$' confined '$test = New-PesterContainer -ScriptBlock { Describe a { It b { (Get-ClusterNode).Count | Should -Be 2 } } }
   "passed: $((Invoke-Pester -Container $test -PassThru -Output None).PassedCount)"'
 
+# --- the network: only the script's own ports on loopback, of which one does not listen ---
+cat >"$work/my scripts/send.ps1" <<'END'
+$listener = [Net.Sockets.TcpListener]::new([Net.IPAddress]::Loopback, 0)
+$listener.Start()
+$port = $listener.LocalEndpoint.Port
+$request = Start-ThreadJob { Invoke-RestMethod "http://127.0.0.1:$using:port/" -NoProxy }
+$client = $listener.AcceptSocket()
+$null = $client.Receive([byte[]]::new(4096)), $client.Send([byte[]][char[]]"HTTP/1.0 200 OK`r`nContent-Length: 2`r`n`r`nup")
+"own listener: $(Receive-Job $request -Wait)"
+$deaf = [Net.Sockets.Socket]::new('InterNetwork', 'Stream', 'Tcp')
+$deaf.Bind([Net.IPEndPoint]::new([Net.IPAddress]::Loopback, 0))
+$port = $deaf.LocalEndPoint.Port
+$ErrorActionPreference = 'Stop'
+try { Send-MailMessage -From a@wsfcsim.invalid -To b@wsfcsim.invalid -Subject s -SmtpServer 127.0.0.1 -Port $port 3>$null } catch { "mail: $_" }
+try { Invoke-WebRequest "http://127.0.0.1:$port/" -NoProxy } catch { "web: $_"; "exception: $($_.Exception.Message)" }
+Invoke-Command NODE1 { try { [Net.Dns]::GetHostEntry('NODE9') } catch { "simulated name: $_" } }
+END
+expect 0 '^own listener: up$' wsfcsim powershell -- -NoProfile -File "$work/my scripts/send.ps1"
+for way in mail web exception; do said 0 "^$way: .*sandbox has no network.*--unconfined"; done
+said 0 '^simulated name: '
+said 1 '^simulated name: .*sandbox|sandbox has no.*sandbox has no'
+expect 0 '^mail: Connection refused' wsfcsim powershell --unconfined -- -NoProfile -File "$work/my scripts/send.ps1"
+said 1 sandbox
+
 # --- answers that were saved beside the file of stand-ins ---
 expect 0 '' pwsh -NoProfile -Command '[pscustomobject]@{ Name = "Saved" } | Export-Clixml ../answers/shares.XML'
 echo 'Set-StandIn -Class Win32_Share (Import-Clixml $PSScriptRoot/shares.XML)' >"$work/answers/stand-ins.ps1"

@@ -111,6 +111,7 @@ namespace Wsfcsim
                         yield return folder;
             }
             WindowsLineEnds.InstallIfWanted();
+            SandboxNetwork.Watch();
             Library.Locate(modules, Folders().Select(folder => Path.Combine(folder, Library.Installed)));
             OpenCluster();
             if (HostFolders.IsBorrowed)
