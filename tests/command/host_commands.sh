@@ -34,7 +34,6 @@ is already scheduled|shutdown A in 1min;shutdown A restart
 is waiting for its time|shutdown A in 1min;fault host A crash;fault host A return;shutdown A abort
 the host 'A' is off|shutdown A wait;shutdown A
 the host is in no cluster|Start-Service ClusSvc
-value CPUUsage|Get-VM | Where-Object CPUUsage -gt 80;show gaps
-value \Processor\% Processor Time|Get-Counter '\Processor(_Total)\% Processor Time';show gaps
+value \PhysicalDisk\Avg. Disk sec/Read|Get-Counter '\PhysicalDisk(_Total)\Avg. Disk sec/Read';show gaps
 END
 exit "$failed"

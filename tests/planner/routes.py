@@ -173,7 +173,7 @@ def database(cluster):
 def collected(cluster):
     path = str(folder(cluster) / "collected.json")
     collector = ROOT / "clients/collector/Export-WsfcsimInventory.ps1"
-    gaps = "value VirtualMachine.CPUUsage;a renewed dynamic MAC address;a VM whose configuration resource is offline"
+    gaps = "a renewed dynamic MAC address;a VM whose configuration resource is offline"
     derive("powershell", *settled(cluster), "--allow-gap", gaps, "--", "-File", collector, path)
     return (path,)
 

@@ -4,10 +4,9 @@ foreach ($name in 'Get-Tpm', 'C:\Program Files\a.exe', '.\a.exe', '\\server\shar
     & $name
 }
 Get-Counter '\PhysicalDisk(_Total)\Avg. Disk sec/Read'
-$null = Get-Counter '\Processor(_Total)\% Processor Time'
 $null = Get-CimInstance Win32_Share
 $null = Get-CimInstance CCM_SoftwareUpdate -Namespace root\ccm\ClientSDK
-(Get-VM).SizeOfSystemFiles, (Get-VM).CPUUsage, (Get-CimInstance Win32_Processor).LoadPercentage
+(Get-VM).SizeOfSystemFiles
 (Get-ClusterResource 'Cluster Name' | Get-ClusterParameter DnsSuffix).Value
 $null = Get-ComputerInfo -Property BiosName, CsPower*
 Get-Service W32Time, 'MSSQL$A'

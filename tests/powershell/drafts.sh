@@ -18,7 +18,7 @@ expect 1 'the run fails' wsfcsim powershell --write-stand-ins draft.ps1 -- -NoPr
 sed 's/^# //; s/<CLASS>/CCM_SoftwareUpdate/; s/<PROPERTY>/Name/; s/<VALUE>/1/; s/<[^>]*null[^>]*>/$null/' draft.ps1 >filled.ps1
 expect 1 'stand-ins used' wsfcsim powershell --stand-ins filled.ps1 --write-stand-ins rest.ps1 -- -NoProfile -File ask.ps1
 expect 1 '' grep '^# Set-StandIn' rest.ps1
-expect 0 '^2$' grep -c "Add counter HOST .*cpu=" draft.ps1
+expect 0 '^1$' grep -c "Add counter HOST" draft.ps1
 for kind in command parameter property class method value module path function 'control code' feature behaviour; do
   expect 0 '' grep " $kind at " draft.ps1
 done

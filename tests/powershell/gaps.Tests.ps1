@@ -55,14 +55,14 @@ Describe 'The record of gaps' {
         @{ block = { Get-VM | Format-Table @{ n = 'a'; e = { $_.Groups } } }; gap = 'property VirtualMachine.Groups' }
         @{ block = { (Invoke-Command NODE1 { Get-VM }).Groups }; gap = 'property VirtualMachine.Groups' }
         @{ block = { (Invoke-Command NODE1 { @{ a = Get-VMHost } }).a | Select-Object NumaStatus }; gap = 'property VMHost.NumaStatus' }
-        @{ block = { (Invoke-Command NODE1 { Get-VM }).CPUUsage }; gap = 'value VirtualMachine.CPUUsage' }
-        @{ block = { (Get-CimInstance Msvm_SummaryInformation -Namespace root/virtualization/v2).ProcessorLoad }; gap = 'value Msvm_SummaryInformation.ProcessorLoad' }
+        @{ block = { (Invoke-Command NODE1 { Get-VM }).CPUUsage }; gap = '' }
+        @{ block = { (Get-CimInstance Msvm_SummaryInformation -Namespace root/virtualization/v2).ProcessorLoad }; gap = '' }
         @{ block = { (Get-NetAdapter).DriverVersion }; gap = 'property MSFT_NetAdapter.DriverVersion' }
         @{ block = { Get-VM | Format-List * | Out-String; Get-VM | Out-String; Get-VM | Get-VMMemory | ConvertTo-Csv }; gap = '' }
         @{ block = { Invoke-Command NODE1 { Get-VM; Get-Cluster } | Select-Object * }; gap = '' }
-        @{ block = { Get-VM | Measure-Object CPUUsage -Maximum }; gap = 'value VirtualMachine.CPUUsage' }
+        @{ block = { Get-VM | Measure-Object SizeOfSystemFiles -Maximum }; gap = 'property VirtualMachine.SizeOfSystemFiles' }
         @{ block = { $null = @(Get-VM)[0].Groups }; gap = 'property VirtualMachine.Groups' }
-        @{ block = { Get-VM | Select-Object * | Where-Object CPUUsage -gt 80 }; gap = 'value VirtualMachine.CPUUsage' }
+        @{ block = { Get-VM | Select-Object * | Where-Object SizeOfSystemFiles -gt 80 }; gap = 'property VirtualMachine.SizeOfSystemFiles' }
         @{ block = { (Invoke-Command NODE1 { Get-VM | Select-Object * }).Groups }; gap = 'property VirtualMachine.Groups' }
         @{ block = { Get-VM | Select-Object * | ConvertTo-Csv; Get-Service | Format-List * | Out-String }; gap = '' }
         @{ block = { (Get-WmiObject Win32_OperatingSystem)['PAEEnabled'] }; gap = 'property Win32_OperatingSystem.PAEEnabled' }
@@ -83,12 +83,13 @@ Describe 'The record of gaps' {
     }
 
     It 'has no gap for the copy of a value that is set' {
-        $null = Invoke-Wsfcsim "guest $($vm.Name) cpu=90%"
         $other = New-VM Other -NoVHD
+        Remove-VM $other -Force
         try {
             $copies = $vm, $other, $vm | Select-Object *
-            Get-GapName { $copies[0].CPUUsage; $copies[2].CPUUsage } | Should -Be ''
-            Get-GapName { $copies[1].Groups } | Should -Be 'property VirtualMachine.Groups'
+            Get-GapName { $copies[0].HardDrives; $copies[2].HardDrives } | Should -Be ''
+            Get-GapName { $copies[1].HardDrives } | Should -Be 'value VirtualMachine.HardDrives'
+            Get-GapName { $copies[2].Groups } | Should -Be 'property VirtualMachine.Groups'
         }
         finally { $null = Start-SimulatedCluster }
     }

@@ -270,14 +270,15 @@ Describe 'Loads and guests' {
     }
 
     It 'record a counter that nobody has set' {
-        (Get-Counter '\\NODE2\Processor(*)\% Processor Time').CounterSamples | Should -HaveCount 5
         { Get-Counter '\System\Threads' } | Should -Throw '*not modelled*'
-        Get-GapName | Should -Be '\Processor\% Processor Time', '\System\Threads'
+        Get-GapName | Should -Be '\System\Threads'
     }
 
-    It 'record the load of a VM that nobody has set' {
-        $null = (Get-VM SQL -ComputerName NODE2).CPUUsage
-        Get-GapName | Should -Contain VirtualMachine.CPUUsage
+    It 'have idle processors unless a load is set' {
+        (Get-Counter '\\NODE2\Processor(*)\% Processor Time').CounterSamples.CookedValue | Should -Be 0, 0, 0, 0, 0
+        (Get-VM SQL -ComputerName NODE2).CPUUsage, (Get-CimInstance Win32_Processor -ComputerName NODE2)[0].LoadPercentage | Should -Be 0, 0
+        $null = Invoke-Wsfcsim 'Get-VM -ComputerName NODE2 | Where-Object CPUUsage -gt 80'
+        Get-GapName | Should -BeNullOrEmpty
     }
 
     It 'have storage flows' {

@@ -14,7 +14,6 @@ struct member {
   uint64_t number;
   const struct string_list *list;
   const char *label, *shown; /* see member_shown_as() */
-  bool is_assumed;           /* nobody has set the value, so asking for it by name is a gap */
 };
 
 #define MEMBERS(...) ((const struct member[]){__VA_ARGS__, {.name = NULL}})

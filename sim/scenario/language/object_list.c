@@ -24,8 +24,7 @@ static void add_property(struct object_list *list, struct listed_object *object,
                                      .number = member->number,
                                      .is_number = member->type == MEMBER_NUMBER ||
                                                   member->type == MEMBER_SECONDS,
-                                     .is_column = is_column,
-                                     .is_assumed = member->is_assumed};
+                                     .is_column = is_column};
   text_free(&text);
   struct object_property *grown =
       array_with_one_more(object->properties, object->count, sizeof *grown);

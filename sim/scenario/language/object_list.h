@@ -8,8 +8,7 @@ struct object_property {
   char *name, *text;
   uint64_t number;
   bool is_number;
-  bool is_column;  /* a column such as MemoryAssigned(M), which no wildcard selects */
-  bool is_assumed; /* see struct member */
+  bool is_column; /* a column such as MemoryAssigned(M), which no wildcard selects */
 };
 
 struct listed_object {

@@ -327,15 +327,6 @@ static void refuse(struct console *console, struct ps_value object, const char *
                    name);
 }
 
-static bool read_stored(struct console *console, struct ps_value object, const char *name,
-                        bool by_name, struct ps_value *value) {
-  struct ps_value is_set = ps_null();
-  if (by_name && object_name_is(name, "CPUUsage") && ps_get(object, "IsCPUUsageSet", &is_set) &&
-      !ps_is_true(is_set))
-    console->host.note_gap(console->host.context, "value", "VirtualMachine.CPUUsage");
-  return ps_get(object, name, value);
-}
-
 static bool read_of_cluster_object(struct console *console, struct ps_value object,
                                    const struct module_property *property, bool by_name,
                                    struct ps_value *value) {
@@ -364,7 +355,7 @@ bool object_member_read(void *context, struct ps_value object, const char *name,
       (read_part(console, object, name, value) ||
        read_repeated(console->heap, object, name, value)))
     return true;
-  if (life != LIFE_CLUSTER_OBJECT && read_stored(console, object, name, by_name, value))
+  if (life != LIFE_CLUSTER_OBJECT && ps_get(object, name, value))
     return true;
   struct module_class of = module_class_find(ps_describe(object).type_name);
   bool is_node_column = object_is(object, "ClusterSharedVolume") && object_name_is(name, "Node");

@@ -43,11 +43,7 @@ namespace Wsfcsim
                     NumberOfCores = host.Cores / host.Sockets,
                     NumberOfLogicalProcessors = host.Processors / host.Sockets,
                     SystemName = host.Name,
-                    LoadPercentage = (Func<object?>)(
-                        () =>
-                            host.Load
-                            ?? PropertyGaps.Unknown<object?>("Win32_Processor", "LoadPercentage", GapKind.Value)
-                    ),
+                    LoadPercentage = host.Load ?? 0,
                 });
         }
 

@@ -81,8 +81,6 @@ namespace Microsoft.HyperV.PowerShell
                 return (T)(object)(!found && Hosts.Find(_row.Text("ComputerName")) != null);
             if (found && ComputedProperties.TryGetValue(property, out Func<VirtualMachine, object> compute))
                 return (T)compute(this);
-            if (found && property == nameof(CPUUsage) && _row["IsCPUUsageSet"] is false)
-                PropertyGaps.Read(new PropertyGap(nameof(VirtualMachine), property, GapKind.Value));
             if (!found && property is (nameof(HardDrives) or nameof(DVDDrives)))
                 PropertyGaps.Read(new PropertyGap(nameof(VirtualMachine), property, GapKind.Value));
             return found || Lasting.Contains(property) ? _row.Get<T>(property) : default;

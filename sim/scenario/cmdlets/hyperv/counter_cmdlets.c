@@ -140,10 +140,6 @@ static void add_vm_memory(struct query *query, const struct counter *counter) {
   }
 }
 
-static void note_unset(const struct query *query, const struct counter *counter) {
-  scenario_note_gap(query->cmdlet->scenario, "value", "\\%s\\%s", counter->object, counter->name);
-}
-
 static void add_host_load(struct query *query, const struct counter *counter) {
   uint32_t owner = hardware_of_host(query->node);
   bool is_set = hardware_is_set(query->cluster, owner, HW_HOST_LOAD);
@@ -154,8 +150,6 @@ static void add_host_load(struct query *query, const struct counter *counter) {
     add_number(query, counter, instance, load);
   }
   add_number(query, counter, "_Total", load);
-  if (!is_set)
-    note_unset(query, counter);
 }
 
 /* The next counter that the scenario has set on the host, or CLUSTER_NONE. */
@@ -197,7 +191,8 @@ static void add_samples(struct query *query) {
     } else if (!has_set_instance(query, counter)) {
       add_number(query, counter, "0 C:", 0);
       add_number(query, counter, counter->instance, 0);
-      note_unset(query, counter);
+      scenario_note_gap(query->cmdlet->scenario, "value", "\\%s\\%s", counter->object,
+                        counter->name);
     }
   }
   for (uint32_t device = CLUSTER_NONE;

@@ -159,9 +159,7 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
   const char *path = vm_object_folder(cluster, index, HW_VM_PATH, volume);
   struct hardware_object object = {0};
   uint64_t load = 0;
-  bool has_load = guest_report_load(cluster, index, HW_VM_LOAD, &load);
-  struct member usage = member_number("CPUUsage", load);
-  usage.is_assumed = !has_load;
+  (void)guest_report_load(cluster, index, HW_VM_LOAD, &load);
   char percent[8];
   snprintf(percent, sizeof percent, "%u", (unsigned)load);
   (void)calendar_span_text(up, uptime);
@@ -170,7 +168,7 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
       &object,
       MEMBERS(member_text("Name", cluster_name(cluster, OBJECT_VM, index)),
               member_text("State", vm_object_state(cluster, index)),
-              member_shown_as(usage, "CPUUsage(%)", percent),
+              member_shown_as(member_number("CPUUsage", load), "CPUUsage(%)", percent),
               member_number("MemoryAssigned", assigned),
               member_shown_as(member_seconds("Uptime", up), "Uptime", uptime),
               member_text("Status", full ? "Disk(s) encountered critical IO errors"
@@ -187,7 +185,6 @@ void vm_object_add_row(struct scenario *scenario, struct table *table, uint32_t 
   if (scenario->answer != NULL && !scenario->pipeline.collects)
     hardware_object_add(
         &object,
-        MEMBERS(member_bool("IsCPUUsageSet", has_load),
-                member_bool("IsUnregistered", world_vm_is_unregistered(scenario->world, index))));
+        MEMBERS(member_bool("IsUnregistered", world_vm_is_unregistered(scenario->world, index))));
   long_notes_add_row(scenario, table, &object, hardware_of_vm(index));
 }

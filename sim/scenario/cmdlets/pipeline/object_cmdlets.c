@@ -46,15 +46,6 @@ static size_t length_of(const struct string_list *names) {
   return count;
 }
 
-static void note_assumed(struct cmdlet *cmdlet, const char *name) {
-  const struct object_list *list = cmdlet->scenario->pipeline.objects;
-  for (size_t i = 0; i < list->count; i++) {
-    const struct object_property *property = listed_object_find(&list->objects[i], name);
-    if (property != NULL && property->is_assumed)
-      scenario_note_gap(cmdlet->scenario, "value", "%s", property->name);
-  }
-}
-
 /* Adds the properties of the first object that match.  PowerShell shows an unknown property as
  * empty, which here would hide that it is not modelled. */
 static bool add_matching(struct cmdlet *cmdlet, const struct cmdlet_parameter *parameter,
@@ -71,7 +62,6 @@ static bool add_matching(struct cmdlet *cmdlet, const struct cmdlet_parameter *p
     if (!contains(names, property->name))
       string_list_add(names, property->name);
   }
-  note_assumed(cmdlet, pattern);
   if (!found)
     scenario_note_gap(cmdlet->scenario, "property", "%s", pattern);
   return found || scenario_bad(cmdlet->scenario, parameter->column,
