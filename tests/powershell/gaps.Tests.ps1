@@ -19,6 +19,8 @@ Describe 'The record of gaps' {
         @{ block = { Get-VMReplication }; gap = 'command Get-VMReplication' }
         @{ block = { Set-VMVideo -VMVideo 1 }; gap = 'command Set-VMVideo' }
         @{ block = { Get-Disk -SerialNumber 1 }; gap = 'parameter Get-Disk -SerialNumber' }
+        @{ block = { Set-VMProcessor SQL01 -CompatibilityForMigrationMode CommonClusterFeatureSet }; gap = 'parameter Set-VMProcessor -CompatibilityForMigrationMode' }
+        @{ block = { Set-VMProcessor SQL01 -CompatibilityForMigrationMode MinimumFeatureSet }; gap = '' }
         @{ block = { Get-VM -Misspelled }; gap = '' }
         @{ block = { Get-Item . -Stream x }; gap = 'parameter Get-Item -Stream' }
         @{ block = { Get-Item . -Misspelled }; gap = '' }
@@ -162,6 +164,7 @@ Describe 'Everything that the tables of <_> call not modelled' -ForEach 'Failove
         $missed = foreach ($row in $rows) {
             $arguments = New-Arguments $row.cmdlet $row.parameter
             if ($row.modelled -eq 'no:True') { $arguments[$row.parameter] = $false }
+            if ($row.type -like 'string=*') { $arguments[$row.parameter] = $row.type.Split(';')[-1] }
             if (-not (Get-GapOf { & $row.cmdlet @arguments })) { "$($row.cmdlet) -$($row.parameter)" }
         }
         $rows.Count | Should -BeGreaterThan 20
