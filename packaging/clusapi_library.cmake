@@ -156,7 +156,9 @@ if(NOT WIN32 AND NOT APPLE)
     file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/include/win32/${CMAKE_MATCH_1} CONTENT
       "#ifdef _WIN32\n#include_next <${CMAKE_MATCH_1}>\n#else\n#include \"sim/${CMAKE_MATCH_2}\"\n#endif\n" @ONLY)
   endforeach()
-  configure_file(${CMAKE_CURRENT_LIST_DIR}/win32_inttypes.h ${PROJECT_BINARY_DIR}/include/win32/inttypes.h COPYONLY)
+  foreach(header inttypes.h wchar.h)
+    configure_file(${CMAKE_CURRENT_LIST_DIR}/win32_${header} ${PROJECT_BINARY_DIR}/include/win32/${header} COPYONLY)
+  endforeach()
 endif()
 
 # What find_package(clusapi) calls them, for projects that build this one with their own.

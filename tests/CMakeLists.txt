@@ -304,7 +304,9 @@ if(TARGET clusapi-win32)
   if(NOT CMAKE_C_FLAGS MATCHES "sanitize|coverage") # both compilers must be able to link the library
     add_test(NAME replaced_functions COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/library/replaced_functions.sh
       $<TARGET_FILE:clusapi-win32> ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/replaced_functions)
-    set_tests_properties(replaced_functions PROPERTIES LABELS "optimised" TIMEOUT 300)
+    add_test(NAME wide_refusals COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/library/wide_refusals.sh
+      $<TARGET_FILE:clusapi-win32> ${PROJECT_BINARY_DIR}/include ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/wide_refusals)
+    set_tests_properties(replaced_functions wide_refusals PROPERTIES LABELS "optimised" TIMEOUT 300 SKIP_RETURN_CODE 77)
   endif()
 endif()
 
@@ -348,7 +350,7 @@ endif()
 
 set(slow_tests
   # They compile programs, or are linters.
-  install symbols replaced_functions manual_c_tutorial manual_migration_csharp format lint
+  install symbols replaced_functions wide_refusals manual_c_tutorial manual_migration_csharp format lint
   # They have many cases.
   safe_runs conformance_kit restore_files shared_cluster small_world_test random_sessions generator_test write_back_test formats
   fault_matrix allocation_sweep storage_sweep refusal_sweep commit_sweep migration_outcome every_subcommand known_calls

@@ -2,6 +2,7 @@
 #define SIM_TESTING_WINDOWS_SHIM_WINDEF_H
 /* Types, annotations and C headers shared by the Windows headers. */
 #include "sim/clusapi/sdk/win32_types.h"
+#include "sim/testing/windows_shim/wide_refusals.h"
 #include "sim/testing/windows_shim/winerror.h"
 #include <stdarg.h>
 #include <stdio.h>
