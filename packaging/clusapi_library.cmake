@@ -50,7 +50,7 @@ endfunction()
 
 set(clusapi_names WsfcsimVersion WsfcsimStart WsfcsimComputerName WsfcsimCommand WsfcsimOpen WsfcsimFree
   WsfcsimWriteValidationReport WsfcsimIsAttached WsfcsimDriveClock WsfcsimActForModules WsfcsimGaps WsfcsimNoteGap
-  WsfcsimFindPlacesWith WsfcsimJudgeGapsBy WsfcsimObserveCalls WsfcsimCommandEx WsfcsimRefusesProgram
+  WsfcsimFailTestsWith WsfcsimFindPlacesWith WsfcsimJudgeGapsBy WsfcsimObserveCalls WsfcsimCommandEx WsfcsimRefusesProgram
   WsfcsimRun WsfcsimReason WsfcsimCreateEventPort WsfcsimFailCalls WsfcsimCallCount WsfcsimWatchCommand
   WsfcsimTickCount WsfcsimClockLead WsfcsimJumpToEvent)
 set(resutils_names "")

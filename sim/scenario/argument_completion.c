@@ -218,5 +218,7 @@ bool argument_completion_find(const struct words *typed, const struct cluster *c
   follow_rule(walk, typed->word[0].text, strlen(typed->word[0].text));
   if (words_is(typed, 0, "fault"))
     follow_faults(walk);
+  else if (typed->count == 1 && !typed->says_still)
+    offer(context, "still", false);
   return true;
 }

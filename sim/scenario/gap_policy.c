@@ -48,8 +48,8 @@ static bool fails_unless_excused(const struct gap_policy *policy, const char *ki
                                  const char *name) {
   if (policy->rule == GAPS_ARE_LISTED)
     return false;
-  if (strcmp(kind, GAP_DISPLAYED_ERROR) == 0 || strcmp(kind, GAP_FAILED_SET_UP) == 0)
-    return true; /* these are mistakes of the test, so no pattern allows them */
+  if (gap_kind_is_error(kind))
+    return true;
   if (policy->rule == GAPS_FAIL && strcmp(kind, "behaviour") == 0 && difference_is_harmless(name))
     return false;
   return !gap_policy_allows(policy, kind, name);

@@ -20,6 +20,7 @@ struct gap_policy {
   bool prints_note;    /* MIGRATION_CODE_NOTE, which fails nothing */
   bool has_options;    /* the user can give --allow-gap, and need not set the variable */
   bool has_advised;    /* the caller has printed the --allow-gap options already */
+  bool excuses_set_up; /* a use is excused only if its line builds the cluster */
   const char *allowed; /* patterns with * and ?, separated by semicolons; may be NULL */
   const struct string_list *not_found; /* commands that Windows lacks too; may be NULL */
 };

@@ -30,7 +30,9 @@ static const char *remark_on(const struct gap_policy *policy, const struct gap *
     return " (allowed)";
   if (policy->rule == GAPS_ARE_LISTED || gap_policy_fails_entry(policy, gap))
     return "";
-  return gap->excused < gap->count ? " (stored; no result here depends on it)" : " (allowed)";
+  if (gap->excused < gap->count)
+    return " (stored; no result here depends on it)";
+  return policy->excuses_set_up ? " (part of the cluster's description)" : " (allowed)";
 }
 
 /* Adds the gaps that have a remark, or the others. `count` counts them, added or not. */
@@ -87,6 +89,15 @@ static void explain_failed_set_up(const struct gap_policy *policy, const struct 
     text_add(out, "('wsfcsim run --rewrite' then adds the rest of the output)\n");
 }
 
+static void explain_unmet_fault(const struct gap_policy *policy, const struct gap *fault,
+                                struct text *out) {
+  text_format(out,
+              "wsfcsim: %s, because %s%s%s%s\n"
+              "  Let the test reach that moment, or remove the fault.\n",
+              verdict_of(policy), fault->name, fault->place[0] != '\0' ? " (" : "", fault->place,
+              fault->place[0] != '\0' ? ")" : "");
+}
+
 static void explain_errors(const struct gap_policy *policy, const struct gap_record *errors,
                            struct text *out) {
   size_t displayed = 0, count = 0;
@@ -95,8 +106,9 @@ static void explain_errors(const struct gap_policy *policy, const struct gap_rec
     if (!gap_policy_fails_entry(policy, error))
       continue;
     count++;
-    if (strcmp(error->kind, GAP_FAILED_SET_UP) == 0) {
-      explain_failed_set_up(policy, error, out);
+    if (strcmp(error->kind, GAP_DISPLAYED_ERROR) != 0) {
+      bool is_fault = strcmp(error->kind, GAP_UNMET_FAULT) == 0;
+      (is_fault ? explain_unmet_fault : explain_failed_set_up)(policy, error, out);
       displayed = 0;
       continue;
     }
@@ -104,6 +116,18 @@ static void explain_errors(const struct gap_policy *policy, const struct gap_rec
       text_format(out, "wsfcsim: %s, because these errors were displayed:\n", verdict_of(policy));
     text_format(out, "  %s%s%s\n", error->place, error->place[0] != '\0' ? ": " : "", error->name);
   }
+}
+
+static void explain_own_cluster(const struct gap_policy *policy, const struct gap_record *record,
+                                struct text *out) {
+  for (size_t i = 0; i < record->count; i++)
+    if (strncmp(record->gaps[i].name, GAP_OF_SESSION, strlen(GAP_OF_SESSION)) == 0 &&
+        gap_policy_fails_entry(policy, &record->gaps[i])) {
+      text_add(out, "wsfcsim: the session has started a process that used a cluster of its own. To "
+                    "share one cluster, run:\n"
+                    "  wsfcsim serve [FILE] -- wsfcsim powershell -- ARGUMENTS\n");
+      return;
+    }
 }
 
 /* A shell, or the pattern itself, would give some characters another meaning. */
@@ -116,6 +140,20 @@ void gap_summary_add_pattern(const struct gap *gap, struct text *out) {
    */
   if (strcmp(gap->name, "deleting in the real current folder") == 0)
     text_add(out, "*");
+}
+
+void gap_summary_add_failure(const struct gap *entry, struct text *out) {
+  const char *at = entry->place[0] != '\0' ? ", at " : "";
+  if (gap_kind_is_error(entry->kind)) {
+    const char *end = strstr(entry->name, GAP_LINE_SEPARATOR);
+    text_format(out, "%s%s%s: ", entry->kind, at, entry->place);
+    text_add_n(out, entry->name, end != NULL ? (size_t)(end - entry->name) : strlen(entry->name));
+    return;
+  }
+  text_format(out, "not modelled: %s %s%s%s. To accept that, add '", entry->kind, entry->name, at,
+              entry->place);
+  gap_summary_add_pattern(entry, out);
+  text_add(out, "' to " GAP_ALLOW_VARIABLE " before the test meets it.");
 }
 
 /* The variable's new value replaces the old one, so it keeps the patterns that are there. */
@@ -174,6 +212,7 @@ void gap_summary_write(const struct gap_policy *policy, const struct gap_record 
                   count - SUMMARY_LINES_MAX);
   }
   explain_errors(policy, record->errors, out);
+  explain_own_cluster(policy, record, out);
   if (!policy->has_advised)
     advise_on_gaps(policy, record, out);
 }

@@ -9,8 +9,17 @@
 #define GAP_SERVER_VARIABLE "WSFCSIM_GAP_SERVER"
 /* Set if that server's summary also has MIGRATION_CODE_NOTE, so that its clients leave it out. */
 #define GAP_NOTE_VARIABLE "WSFCSIM_GAP_NOTE"
+/* Set if the process that judges the run has --strict, so that the tests of its command fail with
+ * it. */
+#define GAP_STRICT_JUDGE_VARIABLE "WSFCSIM_GAP_STRICT"
 /* The user's PowerShell file that fills gaps. */
 #define GAP_STAND_INS_VARIABLE "WSFCSIM_STAND_INS"
+
+/* The PowerShell modules set this for the processes that their session starts. */
+#define GAP_SESSION_VARIABLE "WSFCSIM_SESSION"
+/* "a job" or "another process" completes the name of the gap if such a process has its own cluster.
+ */
+#define GAP_OF_SESSION "the session's cluster in "
 
 #define MIGRATION_CODE_NOTE                                                                        \
   "According to MS-CMRP, only Windows Server 2008 R2 has VM_START_MIGRATION and "                  \
@@ -23,6 +32,9 @@ void gap_policy_list_failures(const struct gap_policy *policy, const struct gap_
 
 /* Appends the pattern for --allow-gap that accepts this gap. */
 void gap_summary_add_pattern(const struct gap *gap, struct text *out);
+
+/* Appends why this entry fails a test of Criterion or Pester, without a line end. */
+void gap_summary_add_failure(const struct gap *entry, struct text *out);
 
 /* Appends the list of gaps, why they fail the run, and what would accept them. */
 void gap_summary_write(const struct gap_policy *policy, const struct gap_record *record,

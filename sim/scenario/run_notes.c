@@ -3,6 +3,7 @@
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/scenario.h"
 #include "sim/text/growing_array.h"
+#include <stdio.h>
 #include <string.h>
 
 static void begin_note(struct run_notes *notes, const struct scenario_command *command) {
@@ -69,24 +70,30 @@ static const struct scenario_command *line_of_fault(const struct run_notes *note
   return NULL;
 }
 
-void run_notes_of_left_out(struct run_notes *notes, size_t count) {
-  if (count == 0)
-    return;
-  begin_note(notes, notes->first_left_out);
-  text_add(notes->lines, "the output of this command");
-  if (count > 1)
-    text_format(notes->lines, " and of %zu more", count - 1);
-  text_add(notes->lines, " was not compared, because only a simulated cluster can show it\n");
+static void record_fault(const struct run_notes *notes, const struct scenario_command *command,
+                         const struct world *world, const struct unmet_fault *fault,
+                         struct gap_record *failures) {
+  char place[GAP_TEXT_ROOM] = "";
+  if (command != NULL)
+    snprintf(place, sizeof place, "%s:%zu", command->path != NULL ? command->path : notes->path,
+             command->line);
+  fault_check_record(world, fault, place, failures);
 }
 
-void run_notes_end(struct run_notes *notes, const struct world *world) {
+void run_notes_end(struct run_notes *notes, const struct world *world,
+                   struct gap_record *failures) {
   const struct scenario_command *last = NULL;
   struct unmet_fault fault;
   for (uint32_t position = 0; world != NULL && world_next_unmet_fault(world, &position, &fault);) {
     const struct scenario_command *command = line_of_fault(notes, fault.number);
     if (command != NULL && command == last) /* a name with wildcards makes many faults */
       continue;
-    begin_note(notes, last = command);
+    last = command;
+    if (failures != NULL && !fault.is_random) {
+      record_fault(notes, command, world, &fault, failures);
+      continue;
+    }
+    begin_note(notes, command);
     fault_check_describe(world, &fault, notes->lines);
     text_add(notes->lines, "\n");
   }

@@ -2,6 +2,7 @@
 #include "sim/backends/interruption.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/gap_commands.h"
+#include "sim/scenario/language/file_purpose.h"
 #include "sim/scenario/language/interrupted_line.h"
 #include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/quoting.h"
@@ -138,31 +139,27 @@ static bool is_unrecorded(const struct scenario *scenario, const struct scenario
          !is_as_expected(scenario, command);
 }
 
+static bool is_unexpected_refusal(const struct scenario *scenario,
+                                  const struct scenario_command *command) {
+  return command->expected[0] == '\0' && scenario->refused &&
+         scenario->options->elsewhere == NULL && !is_as_expected(scenario, command);
+}
+
 /* The scenario's own record has no places, because `show gaps` must not depend on a file's name. */
 static void place_gaps(const struct scenario *scenario, const char *path,
                        const struct scenario_command *command, struct gap_record *placed) {
   char place[GAP_TEXT_ROOM];
-  if (scenario->gaps.count < placed->count)
-    gap_record_read(placed, GAP_LINE_CLEAR);
-  for (size_t i = placed->count; i < scenario->gaps.count; i++) {
+  bool has_new_gap = scenario->gaps.count > placed->count;
+  if (has_new_gap)
     snprintf(place, sizeof place, "%s:%zu", command->path != NULL ? command->path : path,
              command->line);
-    gap_record_add(placed, scenario->gaps.gaps[i].kind, scenario->gaps.gaps[i].name, place, 0);
-  }
+  gap_record_follow(placed, &scenario->gaps, has_new_gap ? place : NULL, command->describes);
   if (run_refusal_is_unjudged(scenario, command)) {
     struct text refusal = {0};
     set_up_judge_line(scenario, command, &(struct set_up_report){.record = &refusal});
     gap_record_read(placed, text_get(&refusal));
     text_free(&refusal);
   }
-}
-
-static void count_gaps(const struct gap_record *met, struct gap_record *placed) {
-  struct gap room;
-  const struct gap *gap = NULL;
-  for (size_t i = 0; (gap = gap_record_at(met, i, &room)) != NULL; i++)
-    gap_record_add(placed, gap->kind, gap->name, NULL, gap->count);
-  placed->has_migration_code = met->has_migration_code;
 }
 
 /* One command with its bookkeeping; false when the run ends here. */
@@ -233,8 +230,8 @@ static bool find_elsewhere(struct scenario *scenario, const char *path,
   if (fit == REAL_CLUSTER_FITS)
     fit = real_run_begin(real, scenario, file, *first, &place);
   if (fit != REAL_CLUSTER_FITS)
-    text_format(&result->report, "%s:%zu: %s\n", place->path != NULL ? place->path : path,
-                place->line, scenario->error);
+    text_format(&result->report, "%s%s:%zu: %s\n", fit == REAL_CLUSTER_UNFIT ? "NOT RUN " : "",
+                place->path != NULL ? place->path : path, place->line, scenario->error);
   if (fit == REAL_CLUSTER_UNFIT)
     result->end = SCENARIO_NOT_RUN;
   return fit == REAL_CLUSTER_FITS;
@@ -246,16 +243,15 @@ static bool run_commands(struct scenario *scenario, const char *path,
                          const struct scenario_file *file, size_t i, const struct real_run *real,
                          struct scenario_result *result) {
   struct run_notes notes = {.path = path, .lines = &result->notes};
-  bool ok = true, lacks_witness = false;
+  bool ok = true, lacks_witness = false, was_refused = false;
   size_t unrecorded = 0;
   for (; ok && i < file->count; i++) {
     scenario->refused = scenario->failed = false; /* also for a line that is left out */
     ok = run_command(scenario, path, file, i, real, result);
-    if (ok && result->left_out > 0 && notes.first_left_out == NULL)
-      notes.first_left_out = &file->commands[i];
     if (ok && result->outputs[i] != NULL) {
       run_notes_after_command(&notes, scenario, &file->commands[i]);
       unrecorded += is_unrecorded(scenario, &file->commands[i]);
+      was_refused = was_refused || is_unexpected_refusal(scenario, &file->commands[i]);
     }
     if (ok)
       place_gaps(scenario, path, &file->commands[i], &result->gaps);
@@ -268,11 +264,13 @@ static bool run_commands(struct scenario *scenario, const char *path,
       break;
     }
   }
-  count_gaps(&scenario->gaps, &result->gaps);
-  run_notes_of_left_out(&notes, result->left_out);
-  run_notes_end(&notes, ok ? scenario->world : NULL);
+  bool needs_faults = scenario->options->wants_proof && scenario->options->database == NULL &&
+                      scenario_file_asserts(file);
+  run_notes_end(&notes, ok ? scenario->world : NULL, needs_faults ? &result->gaps : NULL);
   if (ok && unrecorded > 0 && unrecorded == result->differences)
     text_format(&result->report, "%s: %s\n", path, UNRECORDED_OUTPUT_ADVICE);
+  if (ok && was_refused)
+    text_format(&result->report, "%s: %s\n", path, UNEXPECTED_REFUSAL_ADVICE);
   if (lacks_witness && (!ok || result->differences > 0))
     text_format(&result->report, "%s: %s\n", path, QUORUM_WITHOUT_WITNESS);
   return ok;

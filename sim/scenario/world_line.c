@@ -1,5 +1,6 @@
 #include "sim/scenario/world_line.h"
 #include "sim/requests/world_history.h"
+#include "sim/scenario/commands/assertion_proof.h"
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_host.h"
 #include "sim/text/json_writer.h"
@@ -39,6 +40,7 @@ static void run(struct scenario *scenario, const char *line, struct world_line *
   }
   answer->refused = scenario->refused;
   answer->failed = scenario->failed;
+  answer->is_unproved = scenario->is_unproved;
   answer->error_status = scenario->error_status;
   answer->output = scenario->output;
   answer->typed.note = scenario->note;
@@ -88,6 +90,13 @@ void world_line_read(struct scenario *scenario, const char *line, struct world_l
 
 bool world_line_succeeded(const struct world_line *answer) {
   return answer->ok && !answer->refused && !answer->failed && answer->error_status == WIN32_SUCCESS;
+}
+
+void world_line_require_proof(struct world_line *answer) {
+  if (!answer->is_unproved)
+    return;
+  assertion_proof_explain(&answer->typed.note, &answer->output);
+  answer->failed = true;
 }
 
 /* Only the present line is ever taken back, so one checkpoint and one mark are enough for that.

@@ -12,6 +12,7 @@ struct world_line {
   bool ok;
   bool refused;          /* the command was valid but the cluster rejected it; see `output` */
   bool failed;           /* it is a `check` or `await` that does not hold; see `output` */
+  bool is_unproved;      /* as in struct scenario; a server does not send it */
   uint32_t error_status; /* as in struct scenario */
   struct text output;    /* what the command printed */
   struct typed_answer typed;
@@ -21,6 +22,9 @@ struct world_line {
 
 /* Whether the line was valid, the cluster did what it asked for, and what it asserts holds. */
 bool world_line_succeeded(const struct world_line *answer);
+
+/* For the line of a test: makes an assertion fail if it proves nothing. */
+void world_line_require_proof(struct world_line *answer);
 
 /* Gives the world the history that world_line_run() needs, which takes one copy of it.  Checks such
  * as `never` count from now on.  `companion` may be NULL.  Returns false if memory runs out. */

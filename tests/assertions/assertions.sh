@@ -111,10 +111,10 @@ expect 1 '^wsfcsim: line 2: this wait has failed: await node B State Down within
 
 # --- results that the words of a check do not suggest ---
 drain='Suspend-ClusterNode A -Drain -Wait | Out-Null'
-expect 0 '^t.scn:3: note: the owner of web has changed, .* `check never group web OwnerNode B`$' \
+expect 1 '^  \+ not proved: the owner of web has changed, .* `check never group web OwnerNode B`\. ' \
   run "$drain" 'check never moved group web'
-expect 0 'note: the owner of web has changed' run 'fault host A crash' 'advance 1h' 'check never moved vm web'
-expect 0 'note: the state of web has changed, but `stopped` .* `check never vm web VmState Unknown`$' \
+expect 1 'not proved: the owner of web has changed' run 'fault host A crash' 'advance 1h' 'check never moved vm web'
+expect 1 'not proved: the state of web has changed, but `stopped` .* `check never vm web VmState Unknown`\. ' \
   run 'fault host A crash' 'advance 1h' 'check never stopped role web'
 expect 1 'VmState of web became Unknown' run 'fault host A crash' 'advance 1h' 'check never vm web VmState Unknown'
 expect 0 '' run "$drain" 'check never moved vm idle' 'check never stopped vm web' 'check never paused vm web'
@@ -167,7 +167,7 @@ expect 1 '^668 .* web became Failure' program 'fault network LM down when web en
 
 # --- refusals ---
 echo 'Suspend-ClusterNode NODE9' >part.scn
-expect 0 "^part.scn:1: note: this line was refused: Suspend-ClusterNode : .*'NODE9'" run 'include part.scn'
+expect 1 "^part.scn:1: note: this line was refused: Suspend-ClusterNode : .*'NODE9'" run 'include part.scn'
 expect 1 '^5042 Suspend-ClusterNode NODE9: Suspend-ClusterNode : ' program 'Suspend-ClusterNode NODE9'
 expect 1 '^5023 .*ERROR_INVALID_STATE' program 'Stop-VM web' "$start"
 expect 1 '^5013 .*ERROR_GROUP_NOT_FOUND' program 'move nothing'

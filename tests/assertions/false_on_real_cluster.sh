@@ -88,10 +88,11 @@ done <lines
 wsfcsim run false --tap >simulated.tap 2>notes
 expect 0 "^$count\$" grep -c '^not ok ' simulated.tap
 expect 0 "^$count\$" grep -cE '^# +\+ (check failed: |not within )' simulated.tap
-expect 1 "^# $count scenarios .*: 0 passed, [1-9][0-9]+ differ, [1-9][0-9]+ not run;" real false --allow-changes --tap --junit false.xml
+expect 2 "^# $count scenarios .*: 0 passed, [1-9][0-9]+ differ, [1-9][0-9]+ not run;" real false --allow-changes --tap --junit false.xml
 cp out real.tap
-expect 0 "^$count\$" grep -cE '^not ok |^ok .* # SKIP false/[0-9]+.scn:3: this use of (check|await) requires' real.tap
-expect 0 "^$count\$" grep -cE '<(failure|skipped) ' false.xml
+expect 0 "^$count\$" grep -c '^not ok ' real.tap
+expect 0 "^$count\$" grep -cE '^# +\+ |^# NOT RUN false/[0-9]+.scn:3: this use of (check|await) requires' real.tap
+expect 0 "^$count\$" grep -cE '<(failure|error) ' false.xml
 while IFS= read -r line; do
   write "$line"
   expect 2 '^NOT RUN t.scn:2: this use of ' real t.scn
@@ -155,10 +156,12 @@ expect 2 '^NOT RUN t.scn:3: .*check' env WSFCSIM_DB=standing.db wsfcsim run t.sc
 expect 0 '' sh -c "echo 'check group web OwnerNode A' | wsfcsim shell --db standing.db"
 
 # --- what is only shown is left out, but is no evidence ---
-write 'show time' '----' 'wrong' ''
+write 'show time'
 expect 2 '^NOT RUN t.scn:2: show requires a simulated cluster, and the scenario has nothing else to compare$' real t.scn
 write 'check group web OwnerNode A' 'show time' 'Get-Disk'
-expect 0 '^t.scn:3: note: the output of this command and of 1 more was not compared' real t.scn
+expect 0 '1 passed.* 2 left out' real t.scn
+write 'check group web OwnerNode A' 'show time' '----' 'wrong' ''
+expect 2 '^NOT RUN t.scn:3: show has an expected output, which only a simulated cluster can show$' real t.scn
 
 # --- a message names the included file ---
 echo 'include inner.inc' | cat cluster.scn - >outer.scn

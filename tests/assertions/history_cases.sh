@@ -33,6 +33,19 @@ gives() {
     fi
   done
 }
+
+# unproved REASON LINE...: the last line is a check that holds, but fails until it has the word `still`.
+unproved() {
+  reason=$1 && shift
+  for each in run piped library server; do
+    expect 1 "not proved: .*$reason" with_set_up "$each" "$@"
+  done
+  for line; do
+    shift
+    set -- "$@" "$(printf '%s\n' "$line" | sed 's/^check /check still /')"
+  done
+  gives 0 - "$@"
+}
 drain='Suspend-ClusterNode A -Drain -Wait | Out-Null'
 pause='Suspend-ClusterNode A | Out-Null'
 
@@ -67,9 +80,9 @@ gives 0 - 'fault host A crash in 1min' 'vm new on A memory=1GiB' 'Add-ClusterVir
 gives 0 - 'Remove-ClusterGroup web -RemoveResources -Force' 'vm new on A memory=1GiB' \
   'Add-ClusterVirtualMachineRole new | Out-Null' 'check never changed group new'
 gives 0 - 'check never role web State Failed after role web State Online'
-gives 0 'dc1 .*the line that created' 'advance 1min' 'Stop-ClusterGroup web | Out-Null' 'Start-ClusterGroup web | Out-Null' \
+unproved 'dc1 .*the line that created' 'advance 1min' 'Stop-ClusterGroup web | Out-Null' 'Start-ClusterGroup web | Out-Null' \
   'check ever role web State Online after role dc1 State Online'
-gives 0 'dc1 .*the line that created' 'Stop-VM web' 'advance 1min' 'check never vm web VmState Off before role dc1 State Online'
+unproved 'dc1 .*the line that created' 'Stop-VM web' 'advance 1min' 'check never vm web VmState Off before role dc1 State Online'
 
 # --- names and flags ---
 gives 0 - 'Remove-ClusterGroup web -RemoveResources -Force' 'check never moved group web'
@@ -88,20 +101,20 @@ gives 1 - "$@" 'check role dc1 StatusInformation not Unmonitored'
 gives 0 - "$@" 'check role dc1 StatusInformation Locked' 'check role dc1 StatusInformation Unmonitored'
 gives 1 - "$@" 'check role dc1 StatusInformation Queued'
 
-# --- checks that pass with a note ---
-gives 0 'the owner of dc1 has changed' "$drain" 'check never moved group dc1'
-gives 0 'State of A was Paused.*both orders' "$pause" 'advance 1min' 'Suspend-ClusterNode B | Out-Null' 'advance 1h' \
+# --- checks that hold, but prove nothing ---
+unproved 'the owner of dc1 has changed' "$drain" 'check never moved group dc1'
+unproved 'State of A was Paused.*both orders' "$pause" 'advance 1min' 'Suspend-ClusterNode B | Out-Null' 'advance 1h' \
   'check never node A State Paused while node B State Paused'
-gives 0 'both orders' "$pause" 'Suspend-ClusterNode B | Out-Null' 'Resume-ClusterNode A | Out-Null' \
+unproved 'both orders' "$pause" 'Suspend-ClusterNode B | Out-Null' 'Resume-ClusterNode A | Out-Null' \
   'check never node A State Paused while node B State Paused'
-gives 0 'OwnerNode of dc1 was A' 'advance 1min' "$drain" 'check never role dc1 OwnerNode A while node A State Paused'
-gives 0 'B was not drained' "$drain" 'check ever drained node *'
+unproved 'OwnerNode of dc1 was A' 'advance 1min' "$drain" 'check never role dc1 OwnerNode A while node A State Paused'
+unproved 'B was not drained' "$drain" 'check ever drained node *'
 gives 0 - "$drain" 'check ever drained node A*'
-gives 0 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off while node * State Paused'
-gives 0 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off after node * State Paused'
-gives 0 'no node matches NODE\*' 'Restart-Computer B -Force -Wait' 'check never stopped node NODE*'
-gives 0 'no node matches NODE\*' 'check never stopped vm web after drained node NODE*'
-gives 0 'the event after `after`, on node A, has not happened' 'check never stopped vm web after drained node A'
+unproved 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off while node * State Paused'
+unproved 'every node that matches \*' "$pause" 'Stop-VM web -TurnOff' 'check never vm web VmState Off after node * State Paused'
+unproved 'no node matches NODE\*' 'Restart-Computer B -Force -Wait' 'check never stopped node NODE*'
+unproved 'no node matches NODE\*' 'check never stopped vm web after drained node NODE*'
+unproved 'the event after `after`, on node A, has not happened' 'check never stopped vm web after drained node A'
 
 # --- before the first host ---
 echo 'check never moved vm web' >alone.scn
@@ -110,5 +123,6 @@ echo 'check within 1s' >alone.scn
 expect 0 ' 0 differences' wsfcsim run alone.scn
 
 # --- two notes of one line ---
-expect 0 'note: the owner of dc1 .*has yet to act on a fault' with_set_up run "$drain" 'fault host C crash' 'check never moved group dc1'
+expect 1 'not proved: the owner of dc1 .*has yet to act on a fault' \
+  with_set_up run "$drain" 'fault host C crash' 'check never moved group dc1'
 [ "$bad" = 0 ]

@@ -1,5 +1,5 @@
 #!/bin/sh
-# What `await settled` waits for and ignores, and the note for an assertion that should have used it.
+# What `await settled` waits for and ignores, and the failure of an assertion that should have used it.
 # tests/simulation/settling_test.c checks the wait after random histories.
 # Usage: settled.sh BUILD ROOT WORK
 # shellcheck disable=SC2016 # notes have backticks
@@ -35,7 +35,7 @@ expect 0 '' run '(Get-ClusterResource "Virtual Machine web").RestartDelay = 3000
   'check vm web Heartbeat OK'
 expect 1 "not within 1min: vm 'idle' is booting$" run 'timing boot=1h' 'Start-VM idle' 'await settled within 1min'
 expect 0 '' run 'shutdown B restart' "$settled" 'check ever node B Powered False' 'check node B State Up'
-expect 0 '' run 'shutdown B in 2h' 'fault host B return in 5h' "$settled" 'check node B Powered False'
+expect 0 '' run 'shutdown B in 2h' 'fault host B return in 5h' "$settled" 'check node B Powered False' 'advance 3h'
 expect 0 '' run 'Move-ClusterVirtualMachineRole web -Node B -Wait 0 | Out-Null' "$settled" 'check role web OwnerNode B'
 expect 0 '' run 'updates A 1' 'updates B 1' 'interrupt after 1s Invoke-CauRun -Force | Out-Null' "$settled" \
   'check cluster LAB UpdatingRun not InProgress'
@@ -48,7 +48,7 @@ expect 1 "not within 1h: node 'B' is joining; the cluster has no quorum$" \
 expect 2 'expected await settled within DURATION' run 'await settled'
 
 # --- what it ignores ---
-expect 0 '' run 'fault host A crash in 1s' 'fault network LM down mean=1d for=1min' "$settled" 'check within 1ms'
+expect 0 '' run 'fault host A crash in 1s' 'fault network LM down mean=1d for=1min' "$settled" 'check within 1ms' 'advance 1s'
 expect 0 '' run 'fault host A crash for=1h' "$settled" 'check node A State Down' 'check within 6min'
 expect 0 '' run '(Get-Cluster).QuarantineThreshold = 1' 'fault service B crash for=1min' 'advance 2min' "$settled" \
   'check node B StatusInformation Quarantined'
@@ -61,16 +61,23 @@ printf '%s\n' 'host HV1 memory=64GB' 'host HV2 memory=64GB' 'network LM bandwidt
   'New-Cluster -Name PROD -Node HV1,HV2 | Out-Null' 'Add-ClusterVirtualMachineRole SQL | Out-Null' 'fault host HV1 crash' \
   'await quiet within 1h' 'await group SQL State Online within 10min' 'check group SQL State Online' \
   'check faults happened' >dead.scn
-expect 0 "^dead.scn:9: note: this holds, but .*'HV1', the host of SQL, is lost.*\`await settled" wsfcsim run dead.scn
-lacks '^dead.scn:1[01]'
+expect 1 "not proved: this holds, but .*'HV1', the host of SQL, is lost.*\`await settled.*\`still\`" wsfcsim run dead.scn
+cp out last
+expect 0 '^8 9 10 $' sh -c "sed -n 's/^dead.scn:\([0-9]*\): at .*/\1/p' last | tr '\n' ' '"
+sed 's/^await /await still /; s/^check group/check still group/' dead.scn >meant.scn
+expect 0 ' 0 differences' wsfcsim run meant.scn
+lacks note
 sed 's/await quiet/await settled/' dead.scn >judged.scn
 expect 1 'check failed: State of SQL is ' wsfcsim run judged.scn
 lacks note
-expect 0 "note: this holds, but .*: node 'A', the host of web, is isolated" \
+expect 1 "not proved: this holds, but .*: node 'A', the host of web, is isolated" \
   run 'fault service A crash' 'advance 1min' 'check downtime web below 1s'
+expect 0 '' run 'fault host A crash' 'check downtime web below 10min' # it has looked ahead
+lacks note
+expect 1 'State of web is Online' run 'fault host A crash' 'check still role web State Offline'
 expect 0 '' run 'fault service B crash' 'advance 1min' 'check role web State Online'
 lacks note
-expect 0 'note: this holds, but .* do not hear each other' run 'fault partition A B cut' 'check node * State Up'
+expect 1 'not proved: this holds, but .* do not hear each other' run 'fault partition A B cut' 'check node * State Up'
 expect 0 '' run 'fault host A crash' 'check faults happened' 'await node A StatusInformation Isolated within 1min' \
   'check node A Powered False'
 lacks note

@@ -19,8 +19,8 @@ cat >expected.txt <<'END'
 D:\child.vhdx|Differencing|4194304|4194304|\\FILES\VMs\base.vhdx|A||APP
 \\FILES\VMs\base.vhdx|Fixed|4194304|8388608||||
 END
-expect 0 rewritten "$wsfcsim" run views.scn --rewrite
-expect 0 " 0 differences" "$wsfcsim" run views.scn --db views.db
+expect 0 rewritten "$wsfcsim" run views.scn --rewrite --allow-gap 'files of VMs on an SMB share'
+expect 0 " 0 differences" "$wsfcsim" run views.scn --db views.db --allow-gap 'files of VMs on an SMB share'
 sqlite3 views.db 'SELECT * FROM v_disk ORDER BY Path' >rows.txt
 expect 0 identical diff -s expected.txt rows.txt
 

@@ -87,7 +87,7 @@ copy "$first/finished.db"
 sqlite3 t.db "PRAGMA user_version = 1000"
 expect 2 'written by a newer wsfcsim: its format is 1000' "$wsfcsim" run "$first/world.scn" --db t.db --continue
 copy "$first/finished.db"
-expect 0 '' "$wsfcsim" run "$first/world.scn" --db t.db --continue
+expect 0 '' "$wsfcsim" run "$first/world.scn" --db t.db --continue --allow-gap 'storage affinity of sites'
 sqlite3 t.db "DROP TRIGGER setting_UPDATE; UPDATE setting SET value = value + 1 WHERE name = 'schema.size'"
 expect 2 'columns, events or properties that this version does not support' "$wsfcsim" run "$first/world.scn" --db t.db --continue
 

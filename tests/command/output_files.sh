@@ -77,8 +77,8 @@ done
 expect 2 'of another database' "$wsfcsim" run main.scn --db lab.db-wal
 
 cp notes.txt HV01_cluster.log
-expect 0 'HV01_cluster.log.* is not a cluster log' shell 'Get-ClusterLog -Destination .'
-expect 0 '^-a----.* HV02_cluster.log' shell 'Get-ClusterLog -Destination .'
+expect 1 'HV01_cluster.log.* is not a cluster log' shell 'Get-ClusterLog -Destination .'
+expect 1 '^-a----.* HV02_cluster.log' shell 'Get-ClusterLog -Destination .'
 expect 0 '' cmp notes.txt HV01_cluster.log
 
 # --- save replaces only its own files, and keeps what somebody may have edited ---

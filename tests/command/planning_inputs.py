@@ -143,7 +143,9 @@ def shell(wsfcsim, lines, *options):
 
 
 def holds_after(wsfcsim, *lines):
-    return shell(wsfcsim, lines).returncode == 0
+    """Only the checks count: a move may be refused, and a fault may be impossible during another one."""
+    answers = shell(wsfcsim, lines, "--json")
+    return answers.returncode == 0 and '"failed":true' not in answers.stdout
 
 
 def blocks_migration(wsfcsim, lines):

@@ -58,7 +58,8 @@ sqlite3 removed.db 'SELECT Size FROM v_pool; SELECT host, number, OperationalSta
 expect 0 identical diff -s expected.txt rows.txt
 
 gaps_of() {
-  echo 'show gaps' | "$wsfcsim" shell "$root/scenarios/$1.scn"
+  grep -v '^clear gaps' "$root/scenarios/$1.scn" >uncleared.scn
+  echo 'show gaps' | "$wsfcsim" shell uncleared.scn
 }
 expect 0 'feature thin provisioning' gaps_of spaces-direct/bad-input-changes-nothing
 expect 0 'feature nested resiliency' gaps_of spaces-direct/bad-input-changes-nothing

@@ -46,7 +46,7 @@ foreach ($n in 1) {
 expect 1 '' grep -q never out
 expect 2 'line 2' shell 'foreach ($n in 1) {
   $n'
-expect 0 '^goes on$' shell 'Get-ClusterNode NOWHERE
+expect 1 '^goes on$' shell 'Get-ClusterNode NOWHERE
 "goes on"' "$live"
 
 # --- the transcript has single commands, and undo takes back a whole text ---

@@ -33,9 +33,9 @@ END
 meets() {
   gap=$1
   shift
-  printf '%s\n' "$@" >lines.txt
-  { cat cluster.scn lines.txt && echo 'show gaps'; } >lines.scn
-  expect 0 '' "$wsfcsim" run lines.scn --rewrite
+  printf '%s\n' "\$ErrorActionPreference = 'Ignore'" "$@" >lines.txt # some lines are refused
+  { cat cluster.scn && printf '%s\n' "$@" 'show gaps'; } >lines.scn
+  expect 0 '' "$wsfcsim" run lines.scn --rewrite --allow-gap "behaviour $gap"
   if [ -z "$gap" ]; then
     expect 0 '^No gaps' tail lines.scn
     expect 0 '' "$wsfcsim" serve cluster.scn --strict -- "$wsfcsim" shell <lines.txt

@@ -25,7 +25,7 @@ expect 0 'AutoAssignNodeSite \(allowed\)' env WSFCSIM_STRICT=1 WSFCSIM_ALLOW_GAP
 expect 1 'fails the run' "$wsfcsim" serve --strict -- "$program"
 expect 0 'AutoAssignNodeSite \(allowed\)' "$wsfcsim" serve --strict --allow-gap 'behaviour *' -- "$program"
 # Up to 0.5.0 all limits had one name.
-seq 65 | sed 's/^/New-ClusterGroupSet Set/' >sets.txt
+seq 65 | sed 's/.*/New-ClusterGroupSet Set& -ErrorAction Ignore/' >sets.txt
 for pattern in 'a limit of wsfcsim' 'behaviour a limit of wsfcsim' '*wsfcsim' '*: group sets'; do
   expect 0 'wsfcsim: group sets \(allowed\)' "$wsfcsim" serve --strict --allow-gap "$pattern" -- "$wsfcsim" shell <sets.txt
 done
@@ -58,6 +58,6 @@ expect 0 'BlockCacheSize +1$' "$wsfcsim" serve cluster.scn -- sh -c "printf '$li
 # A difference that no request causes is counted once.
 failover='Set-ClusterOwnerNode -Group WEB -Owners B,A,C\nfault host A crash\n'
 lines="${failover}advance 1h\nSuspend-ClusterNode C\nundo\nadvance 1s\nshow gaps\n"
-expect 0 'after a node failure +1$' sh -c "printf '$lines' | '$wsfcsim' shell cluster.scn"
+expect 1 'after a node failure +1$' sh -c "printf '$lines' | '$wsfcsim' shell cluster.scn"
 expect 0 'after a node failure +1$' "$wsfcsim" serve cluster.scn --allow-gap 'the next preferred owner*' -- sh -c "printf '$lines' | '$wsfcsim' shell"
 exit $((bad > 0))

@@ -23,7 +23,7 @@ expect 0 'still down when the trial ends: idle' study 'Start-VM idle' trial 'fau
 expect 0 '^baseline: no VM outage\.' study 'Stop-VM web -Force' 'advance 1min' trial 'horizon 1h'
 expect 0 'still down when the trial ends: web ' study "$dead" 'advance 1h' trial 'horizon 1h'
 expect 1 'idle will be down' run 'Start-VM idle' 'advance 1min' "$dead" 'check downtime idle below 1d'
-expect 0 '' run 'Start-VM idle' 'advance 1min' 'fault vm idle crash' "$dead" 'check downtime idle below 1d'
+expect 0 '' run 'Start-VM idle' 'advance 1min' 'fault vm idle crash' "$dead" 'check still downtime idle below 1d'
 expect 1 'idle will be down' run 'Set-VM idle -AutomaticStartAction Nothing' 'Start-VM idle' 'advance 1min' \
   'Stop-Computer A -Force' 'await settled within 1h' "$check"
 expect 0 'still down when the trial ends: web .not enough memory' study 'Stop-ClusterGroup web' trial 'fault memory * taken=60GB' \
@@ -55,7 +55,7 @@ done >traces
 expect 0 ' 0 differences' cat traces
 expect 0 '^0$' sh -c 'sort traces | uniq -u | wc -l'
 
-# --- notes: once, and on stderr ---
+# --- an early assertion fails a test; a trial gets its note once, and on stderr ---
 served() { wsfcsim serve cluster.scn --clock virtual -- "$@"; }
 library() { WSFCSIM_SCENARIO=cluster.scn run_lines status "$@"; }
 server() { served run_lines status "$@"; }
@@ -65,14 +65,15 @@ piped_to_server() { printf '%s\n' "$@" | served wsfcsim shell; }
 trial() { study trial "$@"; }
 count_notes() { note=$1 && shift && "$@" 2>notes >/dev/null && grep -c "$note" notes; }
 early='await role web State Online within 1min'
-for interface in run library server connected piped piped_to_server trial; do
-  expect 0 '^1$' count_notes 'note: this holds, but .*`await settled' "$interface" 'fault host A crash' "$early" "$early"
+for interface in run library server connected piped piped_to_server; do
+  expect 1 'not proved: this holds, but .*`await settled' "$interface" 'fault host A crash' "$early"
 done
+expect 0 '^1$' count_notes 'note: this holds, but .*`await settled' trial 'fault host A crash' "$early" "$early"
 expect 0 '^1$' count_notes 'web is still down.*`operator`, the check does not look ahead' \
   trial 'operator after=1h' "$dead" 'advance 1min' "$check"
 expect 0 '' trial 'operator after=1h' 'fault host A crash' 'advance 1h' "$check"
 lacks 'this holds'
-expect 0 '"note":"this holds, but ' served run_lines json 'fault host A crash' "$early"
+expect 1 '"output":"not proved: this holds, but .*"failed":true' served run_lines json 'fault host A crash' "$early"
 expect 0 '' trial 'operator after=1h' 'Stop-VM web -Force' 'advance 1min' "$check"
 lacks 'this holds'
 expect 0 '' run 'task "Wait."' "$dead" "$check"

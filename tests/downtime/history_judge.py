@@ -28,6 +28,7 @@ class HistoryJudge:
         self.names = {"node": hosts, "role": roles, "vm": histories.VMS}
         self.deeds = {row[0]: row[1] for host in hosts for vm in histories.VMS for row in histories.commands(host, vm)}
         self.scenario_gaps = []
+        self.has_unmet_fault = False
 
     def value(self):
         kind = self.random.choice(list(VALUES))
@@ -49,21 +50,29 @@ class HistoryJudge:
         self.require(len(answers) == len(lines), "an answer is missing")
         for line, answer in zip(lines, answers, strict=True):
             self.require(answer["ok"], f"'{line}' is invalid: {answer.get('error')}")
-            answer["holds"] = not answer.get("failed", False)
+            is_unproved = answer["output"].startswith("not proved: ")
+            self.require(not is_unproved or answer["failed"], f"'{line}' proves nothing, but passes")
+            answer["holds"] = is_unproved or not answer.get("failed", False)
+            if is_unproved:
+                answer["note"] = answer["output"]
         return answers
 
     def in_scenario(self, lines):
+        lines = [*lines, "check faults happened"]
         done = self.judges.ask([*self.judges.set_up, "advance 1s"], "shell", "--json", typed="\n".join([*lines, ""]))
         self.scenario_gaps = gaps(done.stderr)
-        return self.answers(lines, done.stdout)
+        *answers, faults = self.answers(lines, done.stdout)
+        self.has_unmet_fault = not faults["holds"]
+        return answers
 
     def in_program(self, lines):
-        """Its history begins after the set-up, which in_scenario() has written.  It fails if that met a gap."""
+        """Its history begins after the set-up, which in_scenario() has written.  It fails for a gap or an unmet fault."""
         program = [self.judges.build / "tests/run_lines", "all", *lines]
         environment = {**os.environ, "WSFCSIM_SCENARIO": str(self.judges.folder / "history.scn"), "WSFCSIM_CALL": "0"}
         done = subprocess.run(program, env=environment, capture_output=True, text=True, check=False)
         self.require(gaps(done.stderr) == self.scenario_gaps, f"a program meets other gaps:\n{done.stderr}")
-        self.require(done.returncode == (1 if self.scenario_gaps else 0), f"a program exits with {done.returncode}:\n{done.stderr}")
+        fails = self.scenario_gaps or self.has_unmet_fault
+        self.require(done.returncode == (1 if fails else 0), f"a program exits with {done.returncode}:\n{done.stderr}")
         return self.answers(lines, done.stdout)
 
     def judge(self, happenings):

@@ -33,9 +33,9 @@ def checks(truth, beginning):
         limits["*"] = tuple(map(max, zip(*limits.values(), strict=True)))
     found = []
     for name, (least, most) in limits.items():
-        pair = {f"check downtime {name} below {least}us": False} if least > 0 else {}
+        pair = {f"check still downtime {name} below {least}us": False} if least > 0 else {}
         if most < FOR_EVER:
-            pair[f"check downtime {name} below {most + 1}us"] = True
+            pair[f"check still downtime {name} below {most + 1}us"] = True
         found.append(pair)
     return found
 

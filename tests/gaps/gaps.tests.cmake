@@ -9,3 +9,6 @@ only_for(program gap_meeter gap_suite)
 add_test(NAME gaps_of_programs
   COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/programs.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/gaps_of_programs)
 set_tests_properties(gaps_of_programs PROPERTIES LABELS "program")
+add_test(NAME reasons_of_programs
+  COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/reasons_of_programs.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/reasons_of_programs)
+set_tests_properties(reasons_of_programs PROPERTIES LABELS "program")

@@ -61,11 +61,10 @@ meet 'behaviour group property ResiliencyPeriod' '(Get-ClusterGroup SQL01).Resil
 expect 1 'ResiliencyPeriod, at t.scn:2$' run --junit report.xml
 expect 0 '<failure' cat report.xml
 expect 1 '^not ok 1' run --tap
-expect 1 '0 differences, 1 failed for gaps' run shows.scn
-expect 0 'ResiliencyPeriod, at shows.scn:2$' wsfcsim run shows.scn
-expect 0 'ResiliencyPeriod' wsfcsim serve -- wsfcsim run --connect shows.scn
+expect 1 '0 differences, 2 failed for gaps' run shows.scn
+expect 1 'ResiliencyPeriod, at shows.scn:2$' wsfcsim run shows.scn
+expect 1 'ResiliencyPeriod' wsfcsim serve -- wsfcsim run --connect shows.scn
 ending() { { cat shows.scn && printf '%s\n' "$@"; } >end.scn && wsfcsim run end.scn; }
-expect 0 'not modelled' ending 'await settled within 1h' 'await quiet within 1h'
 expect 1 'the run fails' ending 'await role SQL01 State Online within 1s'
 expect 0 '' ending "$check" 'clear gaps'
 expect 1 'at end.scn:4$' ending 'clear gaps' '(Get-ClusterGroup SQL01).ResiliencyPeriod = 60' "$check"
@@ -75,7 +74,7 @@ expect 1 'the run fails' run --db t.db --continue
 as_real() { wsfcsim run "$@" --backend win32 --library "$build/libclusapi.so.0" --allow-changes; }
 if [ -f "$build/libclusapi.so.0" ]; then
   expect 1 'the run fails' as_real t.scn
-  expect 0 'not modelled' as_real shows.scn
+  expect 1 'not modelled' as_real shows.scn
   # At this level, restoring the cluster first tries a function that is too new.
   printf '%s\n' 'level 2008 R2' 'include lab.scn' 'Move-ClusterGroup SQL01 -Node NODE2 | Out-Null' "$check" >old.scn
   expect 0 '1 passed' as_real old.scn --restore
@@ -84,7 +83,7 @@ fi
 # --- a refused line of the set-up ---
 printf '%s\n' 'include lab.scn' 'Set-ClusterOwnerNode -Group SQL02 -Owners NODE1' >refused.scn
 printf '%s\n' 'include refused.scn' >shows.scn
-expect 0 'this line was refused' wsfcsim run shows.scn
+expect 1 'this line was refused' wsfcsim run shows.scn
 expect 1 'the set-up has failed: refused.scn:2' ending "$check" 'clear gaps'
 for program in gap_meeter gap_suite; do
   expect 1 'the set-up has failed' env -u GAP_KIND WSFCSIM_ALLOW_GAP='*' WSFCSIM_SCENARIO=refused.scn "$program"

@@ -48,7 +48,7 @@ cross_all() {
     expect 0 '^the end$' cat failed
   done
   cross 1 pester
-  expect 0 'Tests Passed: 1,' cat failed
+  expect 0 'Tests Passed: 0, .*Failed: 1,' cat failed
   cross 2 rehearsed
   command -v ansible >/dev/null || { echo 'not tested: Ansible, which is not installed' && return; }
   cross 1 play

@@ -14,20 +14,24 @@ run() {
 }
 
 # --- the simulator's own suite, on the simulator as a library ---
-expect 0 '^5 scenarios on wsfcsim [0-9.]*: 3 passed, 0 differ, 2 not run; [0-9]* commands compared, 4 left out' \
-  run "$root/scenarios/start-here"
-expect 0 ' 0 differ, 4 known to differ, ' \
-  run --known-differences "$root/tests/known_differences.txt" "$root/scenarios"
-expect 0 ':16: this use of Get-VM requires a simulated cluster$' run "$root/scenarios/cmdlets/objects-are-filtered-and-formatted.scn" \
-  "$root/scenarios/start-here"
-expect 0 'tour-2.*:28: fault requires a simulated cluster$' run "$root/scenarios/start-here"
-expect 0 'tour-3.*:34: switch is a setting after the opening$' run "$root/scenarios/start-here"
-expect 0 '^ok 4 - .*tour-2.*.scn # SKIP .*requires a simulated cluster' run --tap "$root/scenarios/start-here"
-expect 0 '' run --junit out.xml "$root/scenarios/start-here"
-expect 0 '<skipped message=".*requires a simulated cluster' cat out.xml
+expect 2 '^5 scenarios on wsfcsim [0-9.]*: 1 passed, 0 differ, 4 not run; ' run "$root/scenarios/start-here"
+expect 2 'live-migration.scn:32: show has an expected output, ' run "$root/scenarios/start-here"
+expect 2 'tour-2.*:28: fault requires a simulated cluster$' run "$root/scenarios/start-here"
+expect 2 'tour-3.*:34: switch is a setting after the opening$' run "$root/scenarios/start-here"
+expect 2 '^not ok 4 - .*tour-2.*.scn$' run --tap "$root/scenarios/start-here"
+expect 2 '' run --junit out.xml "$root/scenarios/start-here"
+expect 0 '<error .* message="NOT RUN .*requires a simulated cluster' cat out.xml
+expect 0 ' 0 differ, 0 not run; ' run "$root/scenarios/real-cluster"
+
+. "$root/tests/support/comparable_scenarios.sh"
+copy_comparable_scenarios "$build" "$root"
+expect 2 '^5 scenarios .*: 3 passed, 0 differ, 2 not run; [0-9]* commands compared, 4 left out' run scenarios/start-here
+expect 2 ': 1[0-9][0-9] passed, 0 differ, 4 known to differ, [0-9]* not run; ' \
+  run --known-differences "$root/tests/known_differences.txt" scenarios
+expect 2 ':[0-9]+: this use of Get-VM requires a simulated cluster$' run scenarios/cmdlets/objects-are-filtered-and-formatted.scn
 
 # --- a cluster of somebody else's is changed only where that is allowed ---
-move=$root/scenarios/start-here/live-migration-by-cmdlet.scn
+move=scenarios/start-here/live-migration-by-cmdlet.scn
 sed '/^# /d; /^Move-Cl/,$d' "$move" >theirs.scn
 # theirs.scn only declares a cluster, so no command follows its opening.
 expect 0 ': 1 passed' run theirs.scn

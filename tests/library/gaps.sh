@@ -63,7 +63,7 @@ name=CLUSCTL_CLUSTER_GET_CLUSDB_TIMESTAMP
 lines="control LAB $name object=cluster\\nadvance 1s\\nSuspend-ClusterNode NODE1\\nundo\\n"
 own="host NODE1 memory=8GiB\\nNew-Cluster -Name LAB -Node NODE1\\n$lines"
 shell="'$wsfcsim' shell"
-expect 0 "$name     1" sh -c "printf '${own}show gaps\\n' | $shell"
+expect 1 "$name     1" sh -c "printf '${own}show gaps\\n' | $shell"
 expect 0 'No gaps' sh -c "printf '${own}clear gaps\\nshow gaps\\n' | $shell"
 expect 0 "$name     1" "$wsfcsim" serve --allow-gap "$name" -- sh -c "printf '${lines}show gaps\\n' | $shell"
 exit "$bad"

@@ -27,13 +27,19 @@ first_missing() {
     { while ((getline text < ".output") > 0) if (fits(text, $0)) next; print "the line \"" $0 "\""; exit }' .expected
 }
 
+# A reader types the lines at a prompt, where a refusal or a gap fails nothing.  Here they come from a pipe.
+fails_only_as_pipe() {
+  [ $? = 1 ] && [ -s .typed ] && grep -q '^wsfcsim: .*the run fails, because' .output &&
+    ! grep -qE 'check failed: |not within |not proved: |the output differs' .output
+}
+
 # shellcheck disable=SC2317 # called by the generated script
 follow() {
   if grep -q -e ' --sandbox ' .command && problem=$(sandbox_problem wsfcsim); then
     echo "$1: SKIPPED, because $problem" && return
   fi
   commands=$((commands + 1))
-  if sh .command <.typed >.output 2>&1; then missing=$(first_missing); else missing='exit code 0'; fi
+  if sh .command <.typed >.output 2>&1 || fails_only_as_pipe; then missing=$(first_missing); else missing='exit code 0'; fi
   [ -n "$missing" ] || return 0
   bad=$((bad + 1))
   printf '%s: expected %s from: %s\n' "$1" "$missing" "$(cat .command)"

@@ -20,7 +20,7 @@ table plain.scn 'host A memory=64GiB' 'host B memory=64GiB' 'host C memory=64GiB
   'vm SQL on A memory=8GiB' 'New-Cluster -Name LAB -Node A,B,C | Out-Null' 'Add-ClusterVirtualMachineRole SQL | Out-Null'
 period='(Get-ClusterGroup SQL).ResiliencyPeriod = 3600'
 table period.scn 'include plain.scn' "$period"
-expect 0 '' "$wsfcsim" run period.scn --db period.db
+expect 1 'the run fails' "$wsfcsim" run period.scn --db period.db
 caution='Caution: .*the simulation ignores group property ResiliencyPeriod, which is set and can change the answer'
 
 # --- every question, by every route ---

@@ -6,19 +6,20 @@ Import-Module Pester -MinimumVersion 5.0 -MaximumVersion 5.99
 Import-Module FailoverClusters, Hyper-V, Wsfcsim
 $ErrorActionPreference = 'Continue'
 
-function Get-UnexpectedGap([string] $TestName) {
-    $patterns = (Get-Content $PSScriptRoot/allowed_gaps.txt) -like "${TestName}: *" -replace '^\S+ '
+function Get-UnexpectedGap([string[]] $Patterns) {
     Wsfcsim\Get-SimulatedGap | ForEach-Object { "$($_.Kind) $($_.Name)" } | Where-Object {
         $gap = $_
-        -not ($patterns | Where-Object { $gap -like $_ })
+        -not ($Patterns | Where-Object { $gap -like $_ })
     }
 }
 
 $passedTests = $testProblems = 0
 foreach ($testFile in Get-ChildItem $TestPaths -Filter *.Tests.ps1) {
     $testName = $testFile.Name.Split('.')[0]
+    $allowedGaps = @(Get-Content $PSScriptRoot/allowed_gaps.txt) -like "${testName}: *" -replace '^\S+ '
+    $env:WSFCSIM_ALLOW_GAP = $allowedGaps -join ';' # any other gap fails its test, unless that test clears it
     $testResult = Invoke-Pester $testFile.FullName -PassThru -Output Normal
-    $unexpectedGaps = @(Get-UnexpectedGap $testName)
+    $unexpectedGaps = @(Get-UnexpectedGap $allowedGaps)
     $unexpectedGaps | ForEach-Object { "not in allowed_gaps.txt: ${testName}: $_" }
     Wsfcsim\Clear-SimulatedGap
     $passedTests += $testResult.PassedCount

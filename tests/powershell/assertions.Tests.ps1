@@ -41,15 +41,10 @@ Describe 'Assertions' {
         { Assert-Wsfcsim $Line } | Should -Throw $Reason
     }
 
-    It 'that hold too early get one note, which is no error' {
-        $run = Invoke-Strict @'
-Assert-Wsfcsim fault host A crash
-$ErrorActionPreference = $WarningPreference = 'Stop'
-$streams = 1..2 | ForEach-Object { Assert-Wsfcsim await role web State Online within 1min *>&1 }
-exit $Error.Count + @($streams).Count
-'@
-        $run.Code | Should -Be 0 -Because $run.Text
-        [regex]::Matches($run.Text, 'note: this holds, but').Count | Should -Be 1
+    It 'that hold too early fail, unless they have the word still' {
+        Assert-Wsfcsim fault host A crash
+        { Assert-Wsfcsim await role web State Online within 1min } | Should -Throw '*not proved: this holds, but*'
+        Assert-Wsfcsim await still role web State Online within 1min *>&1 | Should -BeNullOrEmpty
     }
 
     It 'of Assert-Wsfcsim take words, and ERROR_IO_PENDING' {

@@ -4,6 +4,8 @@ BeforeAll {
 }
 
 Describe 'A difference from Windows' {
+    AfterEach { Clear-SimulatedGap }
+
     BeforeEach {
         $null = Start-SimulatedCluster "$PSScriptRoot/cluster.scn"
         Clear-SimulatedGap

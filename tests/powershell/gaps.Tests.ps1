@@ -12,6 +12,8 @@ BeforeAll {
 }
 
 Describe 'The record of gaps' {
+    AfterEach { Clear-SimulatedGap }
+
     It 'has "<gap>" after <block>' -ForEach @(
         @{ block = { Get-ADUser x }; gap = 'command Get-ADUser' }
         @{ block = { Invoke-Command NODE2 { try { netsh } catch { 1 } } }; gap = 'command netsh' }
@@ -111,6 +113,8 @@ Describe 'The record of gaps' {
 }
 
 Describe 'Everything that the tables of <_> call not modelled' -ForEach 'FailoverClusters', 'Hyper-V' {
+    AfterEach { Clear-SimulatedGap }
+
     BeforeAll {
         $module = $_
         $cmdlets = Import-Csv $data/$module/cmdlets.csv
@@ -185,6 +189,8 @@ Describe 'Everything that the tables of <_> call not modelled' -ForEach 'Failove
 }
 
 Describe 'CIM' {
+    AfterEach { Clear-SimulatedGap }
+
     It 'records classes from every row of the table of Windows' {
         $modelled = (Import-Csv $data/Cim/classes.csv).class
         $missed = foreach ($row in Import-Csv $data/Windows/classes.csv) {

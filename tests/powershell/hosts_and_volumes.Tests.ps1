@@ -17,6 +17,8 @@ BeforeAll {
 AfterAll { $null = Start-SimulatedCluster -Clock slept }
 
 Describe 'With two hosts and two volumes' {
+    AfterEach { Clear-SimulatedGap }
+
     BeforeEach {
         $null = Start-SimulatedCluster "$PSScriptRoot/two_volumes.scn"
         $script:sql = Get-VM SQL -ComputerName HV2

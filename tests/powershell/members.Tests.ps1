@@ -1,4 +1,6 @@
 Describe 'A member that Windows has' {
+    AfterEach { Clear-SimulatedGap }
+
     It 'is a value or a gap, for the objects of every getter and CIM class' {
         $data = Join-Path $PSScriptRoot ../../clients/powershell/data
         $members = @{
@@ -52,7 +54,7 @@ Describe 'A property that a module or PowerShell adds on Windows' {
         Start-Lab 2022
         Clear-SimulatedGap
     }
-    AfterEach { Remove-StandIn }
+    AfterEach { Remove-StandIn; Clear-SimulatedGap }
 
     It 'has the value "<Value>" and the gap "<Gap>" in <Read>' -ForEach @(
         @{ Read = { (Get-Partition -DiskNumber 0, 1, 2).Type }; Value = 'IFS Basic IFS' }

@@ -129,6 +129,8 @@ Describe '<module>' -ForEach $modules {
 }
 
 Describe 'A mock' {
+    AfterEach { Clear-SimulatedGap }
+
     BeforeEach {
         $null = Start-SimulatedCluster $PSScriptRoot/../../scenarios/updating/three-nodes.inc -Clock virtual
         Clear-SimulatedGap

@@ -9,6 +9,8 @@ BeforeAll {
 }
 
 Describe 'A stand-in' {
+    AfterEach { Clear-SimulatedGap }
+
     It 'gives "<value>" and the gap "<gap>" in <block>' -ForEach @(
         @{ block = { Set-StandIn -Property VirtualMachine.NumaNodesCount 2 -ComputerName NODE2; (Get-VM WEB01 -ComputerName NODE2).NumaNodesCount }; value = '2' }
         @{ block = { Set-StandIn -Property VirtualMachine.NumaNodesCount 2 -ComputerName NODE2; (Get-VM).NumaNodesCount }; gap = 'VirtualMachine.NumaNodesCount' }
@@ -62,6 +64,8 @@ Describe 'A stand-in' {
 }
 
 Describe 'Without a stand-in' {
+    AfterEach { Clear-SimulatedGap }
+
     It 'there is "<value>" and the gap "<gap>" in <block>' -ForEach @(
         @{ block = { (Get-WmiObject Win32_ComputerSystem -Property Name, BootupState).Name }; value = 'NODE1'; gap = 'Win32_ComputerSystem.BootupState' }
         @{ block = { $env:OS; $env:PROCESSOR_ARCHITECTURE; (Get-Service vm*).Name }; value = 'Windows_NT AMD64 vmms vmcompute' }

@@ -1,5 +1,7 @@
 # Stand-ins that tests set and remove. Each block runs on NODE1, in a runspace that has run a file of stand-ins.
 Describe 'In a suite' {
+    AfterEach { Clear-SimulatedGap }
+
     BeforeAll {
         $null = Start-SimulatedCluster $PSScriptRoot/cluster.scn
         $env:WSFCSIM_STAND_INS = "$TestDrive/stand-ins.ps1"

@@ -15,7 +15,7 @@ Describe 'The manual' {
         $script = "`$ErrorActionPreference = 'Stop'; Import-Module Wsfcsim; $($lines -join '; ')"
         # What the lines assert must still hold after the cluster has noticed their fault.
         $script += '; Step-SimulatedTime 10min; Assert-Wsfcsim check role SQL01 State Online'
-        $output = env WSFCSIM_STRICT=1 $env:WSFCSIM_TEST_PWSH -NoProfile -Command $script 2>&1
+        $output = env -u WSFCSIM_SESSION WSFCSIM_STRICT=1 $env:WSFCSIM_TEST_PWSH -NoProfile -Command $script 2>&1
         $LASTEXITCODE | Should -Be 0 -Because ($output -join "`n")
     }
 

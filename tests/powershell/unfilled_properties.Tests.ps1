@@ -1,4 +1,6 @@
 Describe 'A property that only Windows fills in' {
+    AfterEach { Clear-SimulatedGap }
+
     BeforeAll {
         $null = Start-SimulatedCluster "$PSScriptRoot/cluster.scn"
         $null = Add-ClusterResource Static -Group Files -ResourceType 'IP Address'

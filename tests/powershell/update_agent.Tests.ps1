@@ -2,6 +2,8 @@
 AfterAll { $null = Start-SimulatedCluster -Clock slept }
 
 Describe 'The COM API of Windows Update' {
+    AfterEach { Clear-SimulatedGap }
+
     BeforeAll {
         function Find-Update { , (New-Object -ComObject Microsoft.Update.Searcher).Search('IsInstalled=0').Updates }
 

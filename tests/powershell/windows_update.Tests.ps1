@@ -2,6 +2,8 @@
 AfterAll { $null = Start-SimulatedCluster -Clock slept }
 
 Describe 'A host' {
+    AfterEach { Clear-SimulatedGap }
+
     BeforeEach {
         $null = Start-SimulatedCluster $PSScriptRoot/../../scenarios/updating/three-nodes.inc -Clock virtual
         Clear-SimulatedGap

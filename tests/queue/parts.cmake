@@ -98,6 +98,7 @@ part(limits/large-inputs release COST 120 PACKAGES test NEEDS build/release RUN 
 set(gaps_of_scripts ${for_pester} RUN sh tests/gaps/scripts.sh ${quick} ${root} ${powershell})
 part(gaps/scripts full COST 90 ${gaps_of_scripts} ${root}/build/gaps)
 part(gaps/scripts-alone release COST 500 ${gaps_of_scripts} ${root}/build/gaps-alone alone)
+part(gaps/reasons full COST 90 LOCK pester-6 ${for_pester} RUN sh tests/gaps/reasons_of_scripts.sh ${quick} ${root} ${powershell} ${root}/build/reasons)
 part(dll-imports full ${for_pester} RUN sh tests/library/dll_imports.sh ${quick} ${root} ${powershell})
 foreach(test unusable_cluster drafts real_files sandbox first_import)
   part(powershell/${test} full ${for_pester} RUN sh tests/powershell/${test}.sh ${quick} ${root} ${powershell})

@@ -4,7 +4,9 @@
 # shellcheck disable=SC2317 # functions are called through expect
 set -u
 . "$2/tests/real_cluster/standing_cluster.sh"
-scenarios=$root/scenarios
+. "$root/tests/support/comparable_scenarios.sh"
+copy_comparable_scenarios "$build" "$root"
+scenarios=$PWD/scenarios
 run() {
   "$wsfcsim" run --backend win32 --library "$library" "$@"
 }
@@ -36,7 +38,7 @@ is_as_before
 
 # --- all shipped scenarios ---
 stand "$production"
-expect 1 '; (1[5-9]|[2-9][0-9]) changed the cluster' run --allow-changes --restore "$scenarios"
+expect 2 '; (1[5-9]|[2-9][0-9]) changed the cluster' run --allow-changes --restore "$scenarios"
 but_not 'NOT RESTORED|^Other changes|unusable'
 also '^  the cluster: SameSubnetThreshold 20 -> 120$'
 also "^  group 'APP': owner NODE1 -> NODE2$"
@@ -63,6 +65,7 @@ expect 0 ': 1 passed' run reads.scn
 for choice in -NoWitness -NodeMajority '-Cluster LAB -NoWitness' '-NoWitness:$true'; do
   printf '%s\n' 'host A memory=8GiB' 'New-Cluster -Name LAB -Node A' "Set-ClusterQuorum $choice" 'check node A State Up' >lone.scn
   "$wsfcsim" run --rewrite lone.scn >/dev/null
+  rm -f lone.db*
   expect 0 ': 1 passed' with WSFCSIM_DB=lone.db WSFCSIM_SCENARIO=lone.scn -- run lone.scn
 done
 # shellcheck disable=SC2016 # a constant of PowerShell
@@ -70,7 +73,7 @@ sed 's/:$true/:$false -FileShareWitness share/' lone.scn >witness.scn
 expect 2 'the cluster has no witness' with WSFCSIM_DB=lone.db WSFCSIM_SCENARIO=lone.scn -- run witness.scn
 
 # --- a dry run ---
-expect 0 '^  .*documented-ranges.scn:[0-9]+: \(Get-Cluster\).SameSubnetDelay = 2000$' \
+expect 2 '^  .*documented-ranges.scn:[0-9]+: \(Get-Cluster\).SameSubnetDelay = 2000$' \
   with CALLS=calls -- run --dry-run "$scenarios/properties/documented-ranges.scn" "$scenarios/nodes"
 also '^    destructive: this command evicts a node; --allow-destructive PAYROLL permits it$'
 also '^Dry run of .* Nothing was changed.$'
@@ -112,7 +115,7 @@ is_as_before
 # A name permits nothing: not that of a capture, and LAB only for the library's default cluster.
 { cat before.scn && echo && echo 'Remove-ClusterNode NODE2 -Force'; } >captured.scn
 expect 2 '^NOT RUN captured.scn:.*--allow-destructive PAYROLL permits it$' run --allow-changes captured.scn
-expect 2 '^NOT RUN captured.scn:.*--allow-destructive PAYROLL permits it$' \
+expect 2 'contains the cluster of another scenario than captured.scn' \
   with WSFCSIM_SCENARIO=captured.scn -- run --allow-changes captured.scn
 is_as_before
 echo 'Remove-ClusterNode NODE2 -Force' >evicts.scn
@@ -185,7 +188,7 @@ stand "$production"
 write 'Remove-ClusterGroup APP -RemoveResources' '(Get-ClusterGroup SQL01).Name = "DB"' \
   '(Get-ClusterNetwork LM).Name = "Fast"' 'Remove-ClusterNode NODE3' \
   'Set-ClusterQuorum -CloudWitness -AccountName a -AccessKey hush' '(Get-Cluster).Name = "NEW"'
-expect 0 'All of this was restored' run --allow-destructive payroll --restore mine.scn
+expect 0 'All of this was restored' run --allow-destructive payroll --restore mine.scn --allow-gap 'renaming the cluster'
 also "^  node 'NODE3': evicted$"
 also "^  group 'SQL01': renamed to 'DB'$"
 also '^  the cluster: witness File Share Witness -> Cloud Witness$'
@@ -205,7 +208,7 @@ write 'Remove-ClusterGroupFromSet -Name Tier -Group APP' 'Add-ClusterGroupToAffi
   'Add-ClusterResource -Name Base -Group APP -ResourceType "Generic Service"' 'Start-ClusterResource Base' \
   'Add-ClusterResourceDependency -Resource Ledger -Provider Base' 'Suspend-ClusterNode NODE1 -Drain'
 sed 's/,NODE3$//' mine.scn >two.scn
-expect 0 'All of this was restored' run --allow-changes --restore two.scn
+expect 0 'All of this was restored' run --allow-changes --restore two.scn --allow-gap 'registry and crypto checkpoints'
 also "^  group set 'Tier': groups APP -> \(none\)$"
 also "^  resource 'Ledger': registry checkpoints \(none\) -> Software$"
 is_as_before
@@ -229,9 +232,9 @@ run_built() (
 built() {
   run_built --known-differences "$root/tests/known_differences.txt" "$@" "$scenarios"
 }
-expect 0 ' 0 differ, .* [7-9][0-9] changed the cluster' built --allow-changes --restore
+expect 2 ' 0 differ, .* [7-9][0-9] changed the cluster' built --allow-changes --restore
 # Names of other lengths move the columns. A few scenarios print or send names as bytes.
-expect 1 ': [7-9][0-9] passed' built --map 'NODE1=z-host,NODE2=B,SQL01=Test VM,LAN=Cluster Network 9'
+expect 2 ': [7-9][0-9] passed' built --map 'NODE1=z-host,NODE2=B,SQL01=Test VM,LAN=Cluster Network 9'
 
 # Each scenario on a standing copy of its own opening. Here `capture` judges what was restored, so
 # that a setting that the snapshot overlooks is noticed.

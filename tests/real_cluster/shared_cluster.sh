@@ -173,7 +173,8 @@ for vm in WEB OLD BIG APP; do
     "Move-ClusterVirtualMachineRole $vm -Node HV1" "Start-ClusterGroup $vm -Wait 0" "Move-ClusterGroup $vm -Wait 1"; do
     fresh && send "$line"
     { cat cluster.scn && echo && cat mine.scn; } >simulated.scn
-    "$wsfcsim" run simulated.scn >/dev/null
+    # A real cluster has no gaps, so only the operation may decide the exit code.
+    "$wsfcsim" run --allow-gap 'behaviour moving a stopped VM without -MigrationType' simulated.scn >/dev/null 2>&1
     echo $? >>simulated
     expect "$(tail -n 1 simulated)" '' "$wsfcsim" run --backend win32 --library "$library" --allow-changes mine.scn
     [ "$got" = "$code" ] || echo "  in '$line'"

@@ -64,7 +64,7 @@ expect 0 '' in_wsl wsfcsim powershell --allow-gap '*/PsExec.exe' -- -NoProfile -
   & (Get-Command stub.exe); xdg-open '$project/PsExec.exe'; xdg-open ."
 reached clip.exe code stub.exe xdg-open
 some="sc.exe; clip.exe; stub.exe"
-expect 0 '' in_wsl wsfcsim serve -- pwsh -NoProfile -Command "$some"
+expect 0 '' in_wsl wsfcsim serve --allow-gap sc.exe -- pwsh -NoProfile -Command "$some"
 reached clip.exe stub.exe
 if ! wsfcsim serve -- wsfcsim remote NODE1 -- exit 2>&1 | grep 'root may not'; then
   expect 0 'command .*sc.exe' in_wsl wsfcsim serve --allow-gap '*sc.exe' -- wsfcsim remote NODE1 -- "powershell -Command $system/sc.exe; $some"

@@ -61,7 +61,7 @@ scripts() {
   lines 2 'migrated no VM' 'tell "Move-ClusterVirtualMachineRole WEB -Node HV1"'
   lines 2 'source-lost skipped This run is for a command that only migrates' "$move"'; tell "Suspend-ClusterNode HV1 -Drain -Wait"' --only source-lost
   lines 1 'stuck FINDING .* HV1 was restarted while it ran WEB' "$move"'; tell "shutdown HV1 restart"' --only stuck
-  lines 1 'own FINDING .* WEB is on HV1, not on HV2' "$move" --only own --fault 'fault host HV2 crash when WEB enters blackout'
+  lines 1 'own FINDING .* WEB is on HV1, not on HV2' "$move; true" --only own --fault 'fault host HV2 crash when WEB enters blackout'
   # No pass rests on a fault that never happened.
   lines 2 'stuck ERROR .* remembers earlier runs' "mkdir moved || exit 0; $move"
   lines 2 'stuck skipped .* The fault never happened' "if mkdir live; then $move;"' else tell "Move-ClusterGroup WEB -Node HV2"; fi' --only stuck

@@ -27,7 +27,7 @@ expect 1 '^full +FINDING +HV2 and HV3 have no room for SQL01\.$' rehearse "$drai
 has '^  wsfcsim rehearse cluster\.scn --only full -- sh -c '
 expect 0 '<testsuites name="wsfcsim" tests="5" failures="2" errors="0" time=' cat report.xml
 has '<testsuite name="rehearsal" .* skipped="1"'
-expect 1 '^fault memory HV2 taken=72GiB$' rehearse "$drain" --only full
+expect 1 '^fault memory HV2 taken=72GiB$' rehearse "$drain; true" --only full
 expect 0 '^last-vote +ok ' rehearse "$drain" --only last-vote
 expect 2 '^stays-off +skipped ' rehearse "$drain" --only stays-off
 expect 0 'gave up \(exit code 3\) and left HV1 paused' rehearse "$drain"' | grep -q Paused || exit 3

@@ -72,7 +72,7 @@ static void pause_between_polls(void) {
 static void poll_at_once(void) {}
 
 static void run_a_line(void) {
-  REQUIRE(WsfcsimRun("check node NODE1 State Up") == 0);
+  REQUIRE(WsfcsimRun("check still node NODE1 State Up") == 0);
 }
 
 static void wait_for_event(void) {

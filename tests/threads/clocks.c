@@ -231,7 +231,7 @@ static void poll_state(void) {
 /* Gives up a migration that hangs, after about `limit` of the cluster's time. */
 static void cancel_after(DWORD limit, void (*wait_a_little)(void)) {
   own_port = open_port();
-  REQUIRE(WsfcsimRun("fault vm SQL01 hangs when SQL01 enters copying memory") == 0);
+  REQUIRE(WsfcsimRun("fault vm SQL01 hangs") == 0);
   (void)start_migration(NULL);
   double began = cluster_seconds();
   for (ULONGLONG deadline = GetTickCount64() + limit; GetTickCount64() < deadline;)

@@ -203,18 +203,14 @@ only_in_0_11_0() {
   expect 0 'the memory of the hosts and VMs is assumed' "$wsfcsim" whatif "$old/scenarios/captured.scn" --lose each
 }
 
-# ends_anyhow ARGUMENT...: the exit code may be that of a failed test, but not that of an unusable file.
-ends_anyhow() {
-  "$wsfcsim" "$@"
-  [ $? -le 1 ]
-}
-
 only_in_0_12_0() {
   only_in_0_11_0
 
   # Both files have a check that holds before the cluster has noticed a fault, faults that never happen, a gap and a refused line.
-  expect 0 ': 25 commands, .* digest 5b756adb51df8c28$' ends_anyhow run "$old/scenarios/saved-warnings.scn"
-  expect 0 '^a14316bb2cc24356$' ends_anyhow replay "$old/warnings.journal"
+  for line in ': 25 commands, 1 difference, .* digest 5b756adb51df8c28$' '\+ not proved: ' "the run fails, because the fault 'host C crash'"; do
+    expect 1 "$line" "$wsfcsim" run "$old/scenarios/saved-warnings.scn"
+  done
+  expect 0 '^a14316bb2cc24356$' "$wsfcsim" replay "$old/warnings.journal"
 
   # A line `properties` sets what most objects share, and a later line sets the exception.
   ask_server "$old/scenarios/captured.scn" "(Get-ClusterGroup app,dc,web).FailoverPeriod -join ','" '^3,3,3$'

@@ -87,20 +87,6 @@ static size_t own_operands(const struct command_line *line) {
   return extension != NULL && strcmp(extension, ".scn") == 0 ? 1 : line->before_separator;
 }
 
-/* A session configuration imports the modules without a change to the caller's arguments. */
-static void add_pwsh(struct string_list *words, const char *modules, const char **given,
-                     size_t count) {
-  char configuration[MODULES_ROOM + 16];
-  snprintf(configuration, sizeof configuration, "%s/session.pssc", modules);
-  if (count > 0)
-    ADD_WORDS(words, "pwsh", "-ConfigurationFile", configuration);
-  else
-    ADD_WORDS(words, "pwsh", "-NoLogo", "-NoExit", "-Command",
-              "Import-Module FailoverClusters, Hyper-V, Wsfcsim");
-  for (size_t i = 0; i < count; i++)
-    string_list_add(words, given[i]);
-}
-
 static bool make_gap_file(char path[PATH_ROOM]) {
   char folder[PATH_ROOM - 32];
   size_t size = sizeof folder;
@@ -193,6 +179,8 @@ static int powershell_command(const struct command_line *line) {
     result = powershell_modules_export(modules);
   if (result == 0)
     result = uv_os_setenv(POWERSHELL_NEEDS_CLUSTER_VARIABLE, "1");
+  if (result == 0) /* a session that another one starts is meant to have its own cluster */
+    result = uv_os_unsetenv(GAP_SESSION_VARIABLE);
   if (result == 0 && path != NULL)
     result = set_scenario(path);
   if (result == 0 && options.node != NULL)
@@ -206,7 +194,7 @@ static int powershell_command(const struct command_line *line) {
   if (result != 0)
     return complain("powershell: %s", uv_strerror(result));
   struct string_list words = {0};
-  add_pwsh(&words, modules, line->operands + own, line->operand_count - own);
+  powershell_modules_add_pwsh(&words, "pwsh", modules, line->operands + own);
   char **command = string_list_vector(&words);
   options.gaps.only_lists = command != NULL && command_is_prompt(command);
   result = command != NULL ? start_session(&options, command) : complain("out of memory");

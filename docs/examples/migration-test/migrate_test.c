@@ -188,11 +188,12 @@ Test(migrate, waits_for_a_slot_if_it_can) {
 
 Test(migrate, leaves_no_move_in_the_queue) {
   occupy_all_slots();
-  CLUSTER("fault vm WEB01 hangs when WEB01 enters copying memory");
-  if (HAS_CODES)
+  if (HAS_CODES) {
     MIGRATE("SQL01", "NODE2", ERROR_OPERATION_ABORTED);
-  else
+  } else {
+    CLUSTER("fault vm WEB01 hangs when WEB01 enters copying memory");
     MIGRATE("SQL01", "NODE2", WAIT_TIMEOUT);
+  }
   CLUSTER("Move-ClusterVirtualMachineRole WEB01 -Cancel");
   CLUSTER("advance 10min");
   CLUSTER("check group SQL01 OwnerNode NODE1");

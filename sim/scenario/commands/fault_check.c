@@ -79,6 +79,23 @@ void fault_check_describe(const struct world *world, const struct unmet_fault *f
   }
 }
 
+void fault_check_record(const struct world *world, const struct unmet_fault *fault,
+                        const char *place, struct gap_record *record) {
+  struct text reason = {.bytes = NULL};
+  if (fault->is_random)
+    return;
+  fault_check_describe(world, fault, &reason);
+  gap_record_add(record, GAP_UNMET_FAULT, text_get(&reason), place, 1);
+  text_free(&reason);
+}
+
+void fault_check_record_all(const struct world *world, uint32_t after, struct gap_record *record) {
+  struct unmet_fault fault;
+  for (uint32_t position = 0; world_next_unmet_fault(world, &position, &fault);)
+    if (fault.number > after)
+      fault_check_record(world, &fault, NULL, record);
+}
+
 bool is_fault_check(const struct words *check) {
   return words_is(check, 1, "faults") || words_is(check, 1, "fault");
 }

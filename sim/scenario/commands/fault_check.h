@@ -11,4 +11,11 @@ bool fault_check(struct scenario *scenario, const struct words *check);
 void fault_check_describe(const struct world *world, const struct unmet_fault *fault,
                           struct text *text);
 
+/* Adds an entry that fails the run, unless the fault has mean=.  `place` may be NULL. */
+void fault_check_record(const struct world *world, const struct unmet_fault *fault,
+                        const char *place, struct gap_record *record);
+
+/* The same for a cluster that ends, and for every fault with a number above `after`. */
+void fault_check_record_all(const struct world *world, uint32_t after, struct gap_record *record);
+
 #endif

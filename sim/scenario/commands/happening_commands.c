@@ -4,6 +4,7 @@
 #include "sim/requests/world_load.h"
 #include "sim/requests/world_steps.h"
 #include "sim/scenario/cmdlets/name_pattern.h"
+#include "sim/scenario/commands/assertion_proof.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/guest_load.h"
 #include "sim/scenario/commands/hardware_options.h"
@@ -197,6 +198,6 @@ bool command_await(struct scenario *scenario, const struct words *words) {
     return await_repaired(scenario, words);
   if (!(words_is(words, 1, "quiet") ? await_quiet : await_value)(scenario, words))
     return false;
-  settling_note_early_pass(scenario, words);
+  assertion_proof_judge(scenario, words);
   return true;
 }

@@ -1,12 +1,12 @@
 /* When a lab's file runs as a scenario, its texts are validated but not printed, and its checks
  * grade the solution that the file contains. */
 #include "sim/scenario/commands/lab_commands.h"
+#include "sim/scenario/commands/assertion_proof.h"
 #include "sim/scenario/commands/check_sentence.h"
 #include "sim/scenario/commands/command_table.h"
 #include "sim/scenario/commands/course_check.h"
 #include "sim/scenario/commands/fault_check.h"
 #include "sim/scenario/commands/impossible_value.h"
-#include "sim/scenario/commands/settling.h"
 #include "sim/scenario/reading/property_reading.h"
 #include <string.h>
 
@@ -206,6 +206,6 @@ bool command_check(struct scenario *scenario, const struct words *words) {
     return false;
   if (!(is_course_check(words) ? course_check : check_present_value)(scenario, words))
     return false;
-  settling_note_early_pass(scenario, words);
+  assertion_proof_judge(scenario, words);
   return true;
 }

@@ -115,6 +115,7 @@ bool outage_forecast(struct scenario *scenario, struct course_sight *sight) {
   while (guest != NULL && await_a_return(&forecast, end, guest))
     guest = most_urgent_guest(sight);
   world_destroy(future);
+  scenario->has_looked_ahead = true;
   return true;
 }
 

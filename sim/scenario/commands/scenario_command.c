@@ -249,6 +249,7 @@ static bool dispatch(struct scenario *scenario, const struct words *words) {
 static size_t segment(const struct words *words, size_t from, struct words *part) {
   size_t i = from;
   part->count = 0;
+  part->says_still = words->says_still;
   while (i < words->count && (words->word[i].quoted || strcmp(words->word[i].text, "|") != 0))
     part->word[part->count++] = words->word[i++];
   return i;
@@ -492,6 +493,7 @@ bool scenario_execute(struct scenario *scenario, const char *line) {
   resource_hint[0] = resource_hint_missing[0] = '\0';
   text_clear(&scenario->note);
   scenario->refused = scenario->failed = scenario->stopped = false;
+  scenario->is_unproved = scenario->has_looked_ahead = false;
   scenario->error_status = WIN32_SUCCESS;
   scenario->pipeline.cluster[0] = 0;
   scenario->result = (struct result_type){.count = 0};
@@ -634,12 +636,4 @@ enum line_effect scenario_line_effect(const char *line) {
     effect = its > effect ? its : effect;
   }
   return effect;
-}
-
-bool scenario_line_asserts(const char *line) {
-  struct words words;
-  const char *command = scenario_line_command(line);
-  return words_begin(command, "check", &words) ||
-         (words_begin(command, "await", &words) && !words_is(&words, 1, "quiet") &&
-          !words_is(&words, 1, "settled") && !words_is(&words, 1, "repaired"));
 }

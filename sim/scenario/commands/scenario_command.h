@@ -33,7 +33,4 @@ enum line_effect {
 
 enum line_effect scenario_line_effect(const char *line);
 
-/* Whether the line is a `check`, or an `await` of a value. Such a line makes a scenario a test. */
-bool scenario_line_asserts(const char *line);
-
 #endif

@@ -75,12 +75,24 @@ static const char *named_role(const struct cluster *cluster, const struct pendin
   return NULL;
 }
 
+/* After a wait for the consequences, the limit of an `await` would no longer count from the fault.
+ */
+static void advise_settling(const struct words *assertion, struct text *note) {
+  if (words_is(assertion, 0, "check"))
+    text_add(note, "to see the consequences, put `await settled within 1h` before this line");
+  else
+    text_format(note,
+                "to wait for the consequences, replace this line by `await settled within %s`%s",
+                assertion->word[assertion->count - 1].text,
+                words_is(assertion, 1, "quiet") ? "" : " and a `check` of the value");
+}
+
 /* An `await` that took time has seen something happen, and a lab may be about just that moment. */
 void settling_note_early_pass(struct scenario *scenario, const struct words *assertion) {
   const struct world *world = scenario->world;
   struct text *note = &scenario->note;
   bool says_vm_is_down = note->used > 0 && words_is(assertion, 1, "downtime");
-  if (world == NULL || scenario->failed || says_vm_is_down ||
+  if (world == NULL || scenario->failed || says_vm_is_down || scenario->has_looked_ahead ||
       world_now(world) != scenario->started_at)
     return;
   const struct cluster *cluster = world_cluster(world);
@@ -96,7 +108,8 @@ void settling_note_early_pass(struct scenario *scenario, const struct words *ass
     add_subject(world, &work, note);
     if (role != NULL)
       text_format(note, ", the host of %s,", role);
-    text_format(note, " %s; `await settled within 1h` waits for the consequences", work.predicate);
+    text_format(note, " %s; ", work.predicate);
+    advise_settling(assertion, note);
     return;
   }
 }

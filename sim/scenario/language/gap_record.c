@@ -56,9 +56,13 @@ static void add_entry(struct gap_record *record, const struct gap *gap) {
   gaps[record->count++] = *gap;
 }
 
+bool gap_kind_is_error(const char *kind) {
+  return strcmp(kind, GAP_DISPLAYED_ERROR) == 0 || strcmp(kind, GAP_FAILED_SET_UP) == 0 ||
+         strcmp(kind, GAP_UNMET_FAULT) == 0;
+}
+
 static void add(struct gap_record *record, const struct gap *gap) {
-  bool is_error =
-      strcmp(gap->kind, GAP_DISPLAYED_ERROR) == 0 || strcmp(gap->kind, GAP_FAILED_SET_UP) == 0;
+  bool is_error = gap_kind_is_error(gap->kind);
   struct gap_record **part = is_error ? &record->errors : &record->stand_ins;
   if (!is_error && strcmp(gap->kind, GAP_STAND_IN) != 0 &&
       strcmp(gap->kind, GAP_USED_STAND_IN) != 0)
@@ -155,6 +159,25 @@ static void erase_gaps(struct gap_record *record) {
   record->gaps = NULL;
   record->count = 0;
   record->unlisted = 0;
+}
+
+void gap_record_follow(struct gap_record *judged, const struct gap_record *met, const char *place,
+                       bool are_excused) {
+  if (met->count < judged->count)
+    erase_gaps(judged);
+  judged->unlisted = met->unlisted;
+  judged->has_migration_code = met->has_migration_code;
+  for (size_t i = 0; i < met->count; i++) {
+    uint64_t known = i < judged->count ? judged->gaps[i].count : 0;
+    if (met->gaps[i].count <= known)
+      continue;
+    struct gap uses = met->gaps[i];
+    uses.count -= known;
+    uses.excused = are_excused ? uses.count : 0;
+    if (place != NULL)
+      copy_text(uses.place, sizeof uses.place, place, strlen(place));
+    add_entry(judged, &uses);
+  }
 }
 
 void gap_record_read(struct gap_record *record, const char *lines) {

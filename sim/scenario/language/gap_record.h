@@ -29,12 +29,19 @@ struct gap {
 #define GAP_FAILED_SET_UP  "failed set-up"
 #define GAP_LINE_SEPARATOR "\xE2\x80\xA8"
 
+/* Nor is a fault that had not happened when its cluster ended.  The name says why. */
+#define GAP_UNMET_FAULT "unmet fault"
+
+/* Whether the kind is one of these three.  They are mistakes of a test, and no pattern allows them.
+ */
+bool gap_kind_is_error(const char *kind);
+
 struct gap_record {
   struct gap *gaps; /* in the order in which they were first met */
   size_t count;
   uint64_t unlisted;            /* uses that found no room */
   struct gap_record *stand_ins; /* the entries about stand-ins, or NULL */
-  struct gap_record *errors;    /* displayed errors and failed set-up lines, or NULL */
+  struct gap_record *errors;    /* see gap_kind_is_error(); or NULL */
   bool has_migration_code;      /* no gap: a VM migration code was sent after level 2008 R2 */
 };
 
@@ -44,6 +51,11 @@ void gap_record_add(struct gap_record *record, const char *kind, const char *nam
 
 /* Excuses every use so far, so that a judge further out does not fail for it. */
 void gap_record_excuse(struct gap_record *record);
+
+/* `judged` is a copy of the gaps of `met`, with places.  This adds the uses that it lacks, or
+ * erases it after `met` was erased.  `place` may be NULL. */
+void gap_record_follow(struct gap_record *judged, const struct gap_record *met, const char *place,
+                       bool are_excused);
 
 /* Returns a gap, and after the last one NULL. Unlisted uses appear as one more gap, in `room`. */
 const struct gap *gap_record_at(const struct gap_record *record, size_t index, struct gap *room);

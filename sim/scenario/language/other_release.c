@@ -58,21 +58,26 @@ static bool note_defaults_line(const char *line, struct text *note) {
          release_of_defaults(words.word[1].text, release) && other_release_note(release, note);
 }
 
-/* Up to 0.3.0, `capture`, `import` and `calibrate` wrote neither a version nor a line `defaults`.
- */
-static bool has_unnamed_writer(const struct scenario_file *file) {
+bool has_heading_of_writer(const char *text) {
   static const char *const headings[] = {
       "# A running cluster, captured through ClusAPI.", "\n# Not in the file",
       "# The bandwidth is estimated from ", "# The bandwidth is assumed. An estimate needs "};
+  for (size_t i = 0; i < sizeof headings / sizeof headings[0]; i++)
+    if (strstr(text, headings[i]) != NULL)
+      return true;
+  return false;
+}
+
+/* Up to 0.3.0, `capture`, `import` and `calibrate` wrote neither a version nor a line `defaults`.
+ */
+static bool has_unnamed_writer(const struct scenario_file *file) {
   bool found = false;
   for (size_t i = 0; i < file->included_count; i++)
     found = found || has_unnamed_writer(&file->included[i]);
   if (file->bytes == NULL || strstr(file->bytes, SCENARIO_WRITTEN_BY) != NULL ||
       strstr(file->bytes, "\ndefaults ") != NULL)
     return found;
-  for (size_t i = 0; i < sizeof headings / sizeof headings[0]; i++)
-    found = found || strstr(file->bytes, headings[i]) != NULL;
-  return found;
+  return found || has_heading_of_writer(file->bytes);
 }
 
 bool other_release_note_of_file(const struct scenario_file *file, struct text *note) {

@@ -9,6 +9,10 @@
 
 #define SCENARIO_WRITTEN_BY "# Written by wsfcsim "
 
+/* Whether the text has a comment that `capture`, `import` or `calibrate` writes.  Their files of
+ * releases before 0.12 lack SCENARIO_WRITTEN_BY. */
+bool has_heading_of_writer(const char *text);
+
 /* Sets `release` to "0.8" for a text that begins with "0.8" or "0.8.1".  Returns false if the text
  * does not begin with a version. */
 bool release_of_version(const char *version, char release[RELEASE_NAME_SIZE]);

@@ -1,5 +1,6 @@
 #include "sim/scenario/language/scenario_file.h"
 #include "model/state/digest.h"
+#include "sim/scenario/language/file_purpose.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/language/words.h"
 #include "sim/text/file_text.h"
@@ -131,6 +132,7 @@ static bool parse_commands(const char *path, const char *bytes, size_t size, siz
   if (file->count == 0)
     return wrong(error, room, path, 0, "the scenario contains no command");
   saved_lines_mark(file);
+  file_purpose_mark(file);
   return true;
 }
 

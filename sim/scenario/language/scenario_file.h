@@ -29,6 +29,7 @@ struct scenario_command {
   size_t block_end;     /* offset behind the expected output */
   /* The release that saved the line in a session, such as "0.8", if it is not this one; else "". */
   char saved_by[RELEASE_NAME_SIZE];
+  bool describes; /* its file is a description of a cluster, and no test */
 };
 
 struct scenario_file {

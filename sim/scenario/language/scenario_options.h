@@ -37,6 +37,7 @@ struct scenario_options {
   /* Optional. Runs a command in place of scenario_execute(), and sets `started_at` to its end. */
   bool (*execute)(void *context, struct scenario *scenario, const char *line);
   const struct real_run_options *real_run; /* set by the wsfcsim command; otherwise NULL */
+  bool wants_proof; /* a `check` or `await` that proves nothing fails, instead of getting a note */
 };
 
 #endif

@@ -4,6 +4,7 @@
 #include "sim/requests/server_names.h"
 #include "sim/requests/world_cautions.h"
 #include "sim/requests/world_history.h"
+#include "sim/scenario/language/scenario_file.h"
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -138,6 +139,12 @@ static struct world *new_world_with_cautions(const struct scenario *scenario) {
   return world;
 }
 
+static void mark_new_world(struct scenario *scenario) {
+  scenario_mark(scenario, scenario->current, 0);
+  if (scenario->file != NULL)
+    world_set_bookmark(scenario->world, ORIGIN_BOOKMARK, (int64_t)scenario->file->digest);
+}
+
 bool scenario_need_world(struct scenario *scenario) {
   const struct scenario_options *options = scenario->options;
   char error[400];
@@ -154,7 +161,7 @@ bool scenario_need_world(struct scenario *scenario) {
     scenario->world = scenario->blank;
     scenario->blank = NULL;
     scenario->backend = sim_backend_open(scenario->world);
-    scenario_mark(scenario, scenario->current, 0);
+    mark_new_world(scenario);
     return true;
   }
   if (options->database != NULL && !world_save_in(world, options->database, options->replace,
@@ -169,7 +176,7 @@ bool scenario_need_world(struct scenario *scenario) {
   }
   scenario->history_is_course = scenario->wants_history && world_history_begin(world, 0, 2, NULL);
   scenario_adopt(scenario, world);
-  scenario_mark(scenario, scenario->current, 0);
+  mark_new_world(scenario);
   return true;
 }
 

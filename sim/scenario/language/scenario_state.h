@@ -20,6 +20,10 @@
 
 enum { SCENARIO_NAME_UNITS = 160, SCENARIO_WAIT_MAX_HOURS = 24 };
 
+/* The digest of the file that built a database's cluster.  Unlike the bookmark "scenario", it stays
+ * when others change that cluster. */
+#define ORIGIN_BOOKMARK "origin"
+
 /* What Get-VM, Get-ClusterFaultDomain and Get-ClusterAvailableDisk hand on, beside the objects of
  * control codes. */
 #define PIPELINE_MACHINES      ((enum control_object)0)
@@ -99,6 +103,8 @@ struct scenario {
   bool refused;     /* the cluster did not do what the command asked for */
   bool silenced;    /* -ErrorAction has hidden an error; whoever reads this clears it */
   bool failed;      /* what a `check` or `await` asserts does not hold */
+  bool is_unproved; /* it holds, but `note` says why that shows nothing; see assertion_proof.h */
+  bool has_looked_ahead; /* it is a `check downtime` that has seen the end of a present outage */
   /* The first status of the line that is neither success nor ERROR_IO_PENDING, or 0.  A `control`
    * line can have one without being `refused`, because its purpose may be to print that status. */
   uint32_t error_status;

@@ -246,6 +246,13 @@ static void take_out_null(struct words *words) {
   words->drops_result = true;
 }
 
+static void take_out_still(struct words *words) {
+  words->says_still =
+      words_is(words, 1, "still") && (words_is(words, 0, "check") || words_is(words, 0, "await"));
+  if (words->says_still)
+    memmove(&words->word[1], &words->word[2], (--words->count - 1) * sizeof words->word[0]);
+}
+
 /* With `leaves_lists`, long lists stay in the line and count as one word. */
 static const char *split_line(const char *line, const char *command, struct words *words,
                               size_t *column, bool leaves_lists) {
@@ -304,9 +311,11 @@ const char *words_split(const char *line, struct words *words, size_t *column) {
   if (words_is_limit(problem) && *command >= 'A' && *command <= 'Z' &&
       command[strcspn(command, " -")] == '-')
     problem = split_line(line, command, words, column, true);
-  if (problem == NULL)
-    take_out_null(words);
-  return problem;
+  if (problem != NULL)
+    return problem;
+  take_out_null(words);
+  take_out_still(words);
+  return NULL;
 }
 
 bool words_is(const struct words *words, size_t at, const char *text) {

@@ -26,6 +26,7 @@ struct words {
   struct word word[WORDS_MAX];
   size_t count;
   bool drops_result; /* the line has "$null =" or "| Out-Null", which are none of its words */
+  bool says_still;   /* "still" follows `check` or `await`, and is none of the words either */
   char text[WORDS_TEXT_MAX];
 };
 

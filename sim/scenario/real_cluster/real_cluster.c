@@ -35,11 +35,15 @@ static bool may_change(const struct scenario *scenario) {
          scenario->backend.start != NULL;
 }
 
-static enum real_cluster_fit fits(struct scenario *scenario, const char *command, bool opens) {
+static enum real_cluster_fit fits(struct scenario *scenario, const struct scenario_command *line,
+                                  bool opens) {
   enum command_reach reach = REACH_SETTING;
+  const char *command = line->text;
   if (!scenario_reach(scenario, command, &reach))
     return REAL_CLUSTER_UNUSABLE;
-  const char *why = reach == REACH_WORLD               ? "requires a simulated cluster"
+  const char *why = reach == REACH_WORLD ? "requires a simulated cluster"
+                    : reach == REACH_SHOWN && line->expected[0] != '\0'
+                        ? "has an expected output, which only a simulated cluster can show"
                     : reach == REACH_SETTING && !opens ? "is a setting after the opening"
                     : reach == REACH_CHANGES && !opens && !may_change(scenario)
                         ? "changes the cluster; --allow-changes permits it"
@@ -185,7 +189,7 @@ enum real_cluster_fit real_cluster_prepare(struct scenario *scenario,
                                            const struct scenario_command **place) {
   *first = opening(scenario, file);
   for (size_t i = 0; i < file->count; i++) {
-    enum real_cluster_fit fit = fits(scenario, file->commands[i].text, i < *first);
+    enum real_cluster_fit fit = fits(scenario, &file->commands[i], i < *first);
     *place = &file->commands[i];
     if (fit != REAL_CLUSTER_FITS)
       return fit;

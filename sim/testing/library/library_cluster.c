@@ -9,6 +9,7 @@
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/scenario_gaps.h"
 #include "sim/scenario/language/scenario_host.h"
+#include "sim/testing/library/cluster_verdict.h"
 #include "sim/testing/library/hosts_clock.h"
 #include "sim/testing/library/library_await.h"
 #include "sim/testing/library/library_exit.h"
@@ -117,6 +118,7 @@ static void begin_cluster(void) {
                    watched_lab_hides_notes(library.cluster.lab));
   library_gaps_set_lab(library.cluster.lab != NULL);
   library_await_begin_cluster();
+  cluster_verdict_begin(&library.cluster);
   if (library.cluster.database != NULL)
     has_opened_database = true;
   start_clock();
@@ -128,8 +130,11 @@ static void open_cluster(void) {
   struct library_choice choice = library.chosen ? library.choice : library_choice_of_environment();
   library.refusal = WIN32_SUCCESS;
   library.status = library_open(&choice, &library.cluster);
-  if (library.status == WIN32_SUCCESS)
-    begin_cluster();
+  if (library.status != WIN32_SUCCESS)
+    return;
+  begin_cluster();
+  if (!library.chosen)
+    cluster_verdict_of_environment(&library.cluster);
 }
 
 static void close_cluster(void) {
@@ -158,11 +163,15 @@ static void end_own_cluster(bool process_exits) {
 void library_end(bool process_exits) {
   if (!library_lock_at_end(has_opened_database ? 10 : 1))
     return;
+  struct text failures = {.bytes = NULL};
+  cluster_verdict_end(&library.cluster, &failures);
   if (!library.orphan)
     end_own_cluster(process_exits);
   library.ended = true;
   bool pumps = notify_events_pumps();
   library_unlock();
+  library_gaps_of_lines(text_get(&failures));
+  text_free(&failures);
   if (pumps)
     notify_events_join_pump();
 }
@@ -176,6 +185,7 @@ static void wait_for_present_call(void) {
  * threads, it has only the one that has forked. */
 static void in_forked(void) {
   library.orphan = library.orphan || library.cluster.database != NULL;
+  cluster_verdict_forked(&library.cluster);
   library.paused_lines = own_paused_lines;
   library.jobs = NULL;
   library_lock_forked();
@@ -226,6 +236,7 @@ uint32_t library_start(const char *scenario) {
     library_unlock();
     return WIN32_BUSY;
   }
+  cluster_verdict_replace(&library.cluster);
   if (!library.orphan)
     close_cluster();
   library.orphan = false;
@@ -258,6 +269,7 @@ static uint32_t change_cluster(const struct library_choice *choice) {
     (void)simulated_clusapi_attach(library.cluster.world);
     return status;
   }
+  cluster_verdict_replace(&library.cluster);
   if (!library.orphan) {
     library_close(&library.cluster);
     (void)simulated_clusapi_attach(next.world);
@@ -497,8 +509,11 @@ static uint32_t commit_and_unlock(void) {
   if (library.sleeps)
     slept_time_begin(library.last_call);
   (void)simulated_clusapi_tell_events();
+  bool may_fail_at_exit = cluster_verdict_needs_faults(&library.cluster);
   library_lock_wake();
   library_unlock();
+  if (may_fail_at_exit)
+    library_gaps_prepare_exit();
   if (gaps.used > 0) {
     library_gaps_of_lines(text_get(&gaps));
     text_free(&gaps);
@@ -646,6 +661,8 @@ void library_command(const char *text, const struct line_watcher *watcher,
   bool is_told = live_story_before_line(library.story, text);
   watched_lab_line(library.cluster.lab, library.cluster.world, text,
                    is_watched ? &host : await_host, answer);
+  if (library.cluster.lab == NULL && !library_gaps_is_at_prompt())
+    world_line_require_proof(answer);
   if (await.status != WIN32_SUCCESS)
     line.why_stopped = win32_status_sentence(await.status);
   if (line.why_stopped != NULL)

@@ -7,6 +7,7 @@
 #include "sim/testing/library/call_observer.h"
 #include "sim/testing/library/failed_exit.h"
 #include "sim/testing/library/library_server.h"
+#include "sim/testing/library/running_test.h"
 #include "sim/testing/library/wsfcsim.h"
 #include "sim/testing/protocol/calling_thread.h"
 #include "sim/testing/protocol/process_forks.h"
@@ -34,7 +35,7 @@ static struct {
   _Atomic(uv_pid_t)
       owner; /* the process that met a gap, and not one that was forked from it later */
   atomic_bool is_unreported; /* a gap could not be written to the file of GAP_FILE_VARIABLE */
-  atomic_bool is_in_lab;
+  atomic_bool is_in_lab, is_at_prompt;
   place_finder *find_place;
   char *strict, *allowed; /* see WsfcsimJudgeGapsBy() */
   int exit_status;
@@ -85,6 +86,10 @@ void library_gaps_set_lab(bool is_in_lab) {
   gaps.is_in_lab = is_in_lab;
 }
 
+bool library_gaps_is_at_prompt(void) {
+  return gaps.is_at_prompt;
+}
+
 #ifdef __GLIBC__
 static void keep_exit_status(int status, void *context) {
   (void)context;
@@ -111,6 +116,11 @@ static void prepare_judged_exit(void) {
 #else
   (void)stays;
 #endif
+}
+
+void library_gaps_prepare_exit(void) {
+  static uv_once_t once = UV_ONCE_INIT;
+  uv_once(&once, prepare_judged_exit);
 }
 
 static void create_gaps_lock(void) {
@@ -148,7 +158,6 @@ static bool append_to_file(const char *path, const struct text *lines) {
 
 /* Applies lines of gap_record.h to every record that this process feeds. */
 static void publish(const struct text *lines) {
-  static uv_once_t once = UV_ONCE_INIT;
   const char *path = environment_value(GAP_FILE_VARIABLE);
   lock();
   gaps.owner = uv_os_getpid();
@@ -160,7 +169,7 @@ static void publish(const struct text *lines) {
       (void)remove(path); /* so that its reader does not take it for complete */
   }
   unlock();
-  uv_once(&once, prepare_judged_exit);
+  library_gaps_prepare_exit();
   if (library_server_table() != NULL)
     remote_add_gaps(text_get(lines));
 }
@@ -177,14 +186,19 @@ static void publish_line(const char *line) {
   errno = number;
 }
 
-/* A judge further out cannot know what this process has accepted. */
-static void excuse_accepted(struct gap_record *met) {
+/* A judge further out cannot know what this process has accepted.  Returns whether the run fails.
+ */
+static bool excuse_accepted(struct gap_record *met) {
   lock();
   struct gap_policy rules = policy();
   if (gaps.is_in_lab)
     gap_policy_only_list(&rules);
   gap_policy_excuse(&rules, met);
+  if (environment_value(GAP_STRICT_JUDGE_VARIABLE) != NULL)
+    rules = gap_policy_of("1", environment_value(GAP_ALLOW_VARIABLE));
+  bool fails = gap_policy_fails(&rules, met);
   unlock();
+  return fails;
 }
 
 static void note(const char *kind, const char *name, const char *place, uint64_t count) {
@@ -199,9 +213,11 @@ static void note(const char *kind, const char *name, const char *place, uint64_t
   if (place == NULL && gaps.find_place != NULL)
     gaps.find_place(found, sizeof found);
   gap_record_add(&one, kind, name, place != NULL ? place : found, count);
-  excuse_accepted(&one);
+  bool fails = excuse_accepted(&one);
   gap_record_write(&one, &lines);
   publish(&lines);
+  if (fails)
+    running_test_fail(&one);
   gap_record_clear(&one);
   text_free(&lines);
   SetLastError(last_error);
@@ -257,10 +273,12 @@ bool library_gaps_answer(const char *line, struct world_line *answer) {
     return false;
   uv_once(&gaps.once, start_gaps);
   *answer = (struct world_line){.ok = true};
-  if (command == GAP_COMMAND_CLEAR)
+  if (command == GAP_COMMAND_CLEAR) {
     publish_line(GAP_LINE_CLEAR);
-  else if (library_server_table() == NULL)
+    running_test_forget_gaps();
+  } else if (library_server_table() == NULL) {
     show(answer);
+  }
   return library_server_table() == NULL;
 }
 
@@ -274,8 +292,9 @@ void WINAPI WsfcsimFindPlacesWith(place_finder *finder) {
 
 /* The values of the two variables of the policy. .NET keeps an environment of its own, so getenv()
  * does not see what a script has set. */
-void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed);
-void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed) {
+void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed, BOOL is_at_prompt);
+void WINAPI WsfcsimJudgeGapsBy(const char *strict, const char *allowed, BOOL is_at_prompt) {
+  gaps.is_at_prompt = is_at_prompt != 0;
   uv_once(&gaps.once, start_gaps);
   lock();
   free(gaps.strict);

@@ -17,6 +17,12 @@ bool library_gaps_answer(const char *line, struct world_line *answer);
 /* While the cluster is that of a lab, its gaps are only listed. */
 void library_gaps_set_lab(bool is_in_lab);
 
+/* Whether a person types the lines of this process, at the prompt of PowerShell. */
+bool library_gaps_is_at_prompt(void);
+
+/* Call this as soon as the end of the process may have something to record. */
+void library_gaps_prepare_exit(void);
+
 /* Lists the gaps. If one fails the run, the process ends here, and nothing else runs. */
 void library_gaps_judge_at_exit(void);
 

@@ -1,6 +1,7 @@
 #include "sim/testing/library/library_opening.h"
 #include "model/state/status.h"
 #include "sim/requests/world.h"
+#include "sim/scenario/database_origin.h"
 #include "sim/scenario/default_cluster.h"
 #include "sim/scenario/language/other_release.h"
 #include "sim/scenario/language/scenario_file.h"
@@ -175,13 +176,27 @@ struct library_choice library_choice_of_environment(void) {
                                  .database = find_database()};
 }
 
+static uint32_t continue_database(const struct library_choice *choice,
+                                  struct library_opened *opened) {
+  char error[SENTENCE_ROOM] = "the database holds no hosts";
+  struct scenario_file file = {.bytes = NULL};
+  const char *path = choice->scenario;
+  bool ok = opened->world != NULL &&
+            (path == NULL || (scenario_file_read(path, &file, error, sizeof error) &&
+                              database_origin_is(opened->world, choice->database, path, &file,
+                                                 error, sizeof error)));
+  scenario_file_free(&file);
+  return ok ? (uint32_t)WIN32_SUCCESS : fail_opening(opened, WIN32_INVALID_DATA, error);
+}
+
 uint32_t library_open(const struct library_choice *choice, struct library_opened *opened) {
   const char *database = choice->database;
   char error[512] = "";
   struct scenario_options options = {.database = database,
                                      .resume = database != NULL && world_is_saved_in(database),
                                      .on_world = take_world,
-                                     .context = opened};
+                                     .context = opened,
+                                     .wants_proof = true};
   *opened = (struct library_opened){.database = database};
   opened->session = session_open(&options, error, sizeof error);
   if (opened->session == NULL) { /* another process has it, or it is damaged */
@@ -190,9 +205,7 @@ uint32_t library_open(const struct library_choice *choice, struct library_opened
         opened, database != NULL ? WIN32_SHARING_VIOLATION : WIN32_NOT_ENOUGH_MEMORY, error);
   }
   if (options.resume)
-    return opened->world != NULL
-               ? (uint32_t)WIN32_SUCCESS
-               : fail_opening(opened, WIN32_INVALID_DATA, "the database holds no hosts");
+    return continue_database(choice, opened);
   session_hold(opened->session);
   uint32_t status =
       run_scenario(opened, choice->scenario, choice->lab, "built-in", DEFAULT_CLUSTER_SCENARIO);

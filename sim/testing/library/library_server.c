@@ -99,8 +99,9 @@ void library_server_command(const char *line, const struct line_watcher *watcher
   struct words words;
   *answer = (struct remote_answer){0};
   if (!words_begin(line, "lab", &words)) {
-    remote_request_watched(REQUEST_LINE, REQUEST_PROGRAM | remote_clusapi_user_flags(), line,
-                           watcher, answer);
+    uint32_t flags = REQUEST_PROGRAM | (library_gaps_is_at_prompt() ? REQUEST_NO_TEST : 0U);
+    remote_request_watched(REQUEST_LINE, flags | remote_clusapi_user_flags(), line, watcher,
+                           answer);
     return;
   }
   int cancel_state = DEFER_CANCEL();

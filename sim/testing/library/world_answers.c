@@ -1,5 +1,7 @@
 /* The simulated world for programs: a line of the scenario language, and its answer as JSON. */
 #include "model/state/status.h"
+#include "sim/requests/world.h"
+#include "sim/scenario/database_origin.h"
 #include "sim/testing/library/library_cluster.h"
 #include "sim/testing/library/library_gaps.h"
 #include "sim/testing/library/library_server.h"
@@ -132,6 +134,14 @@ char *WINAPI WsfcsimOpen(const char *scenario, const char *database, const char 
   library_be_silent();
   if (library_server_table() != NULL)
     return open_on_server(scenario, database, clock);
+  /* The modules pass the variables on, with which the same scenario continues. */
+  if (scenario != NULL && database != NULL && remote_clusapi_modules_flag() == 0 &&
+      world_is_saved_in(database)) {
+    char error[1024];
+    database_origin_refuse(database, scenario, error, sizeof error);
+    library_tell(error);
+    return end(&json, WIN32_ALREADY_EXISTS);
+  }
   uint32_t status = library_choose(&choice, clock);
   if (status == WIN32_SUCCESS)
     status = library_enter();

@@ -23,11 +23,10 @@
  * refused   True if there are errors.
  * output    What the command prints.  Its wording can change between versions.
  * objects   The rows of the tables in the output, with every cell as a string.
- * failed    True if the line is a `check` or `await` that does not hold.
+ * failed    True if the line is a `check` or `await` that does not hold, or that proves nothing.
  * succeeded True if WsfcsimRun() would return 0 for the line.
- * note      Present if an assertion holds, but may prove less than it seems.  WsfcsimRun() prints
- *           it on stderr.
- * status    Why there is no cluster, as a Win32 code.
+ * note      Present if there is a remark on the line, such as why a check of the history has
+ * failed. WsfcsimRun() prints it on stderr. status    Why there is no cluster, as a Win32 code.
  * warnings  Present if there are any: messages that the library prints on stderr for programs that
  *           only call ClusAPI. */
 #include "sim/clusapi/sdk/win32_types.h"
@@ -92,9 +91,9 @@ char *WINAPI WsfcsimCommandEx(const char *line, WSFCSIM_WAIT_CALLBACK callback, 
 
 /* Another cluster for this process, instead of the one that the environment describes: from the
  * file of a scenario, from a database, or from a new database that the scenario begins
- * (docs/testing/clusapi.md); NULL and NULL: the small lab.  `clock` is as WSFCSIM_CLOCK has it;
- * NULL: as it was.  Handles of the cluster so far are closed.  Where the new one cannot be, the
- * cluster so far goes on. */
+ * (docs/testing/clusapi.md); NULL and NULL: the small lab.  A scenario is refused for a database
+ * that has a cluster.  `clock` is as WSFCSIM_CLOCK has it; NULL: as it was.  Handles of the cluster
+ * so far are closed.  Where the new one cannot be, the cluster so far goes on. */
 char *WINAPI WsfcsimOpen(const char *scenario, const char *database, const char *clock);
 
 /* The answers that were not modelled so far (docs/gaps.md), like WsfcsimCommand("show gaps").  The

@@ -63,7 +63,9 @@ enum {
   REQUEST_WATCHES_SLEEP = 8192,      /* REQUEST_WATCHED also applies to `advance` */
   REQUEST_OF_JOB = 16384,            /* see WATCH_JOB */
   REQUEST_ALL_THREADS_DRIVE = 32768, /* see remote_clusapi_drive() */
-  REQUEST_THREAD_SHIFT = 16, /* the remaining bits are the low ones of calling_thread_number() */
+  REQUEST_NO_TEST = 65536, /* the line is from a prompt, a lab's file, or a file without a check */
+  REQUEST_DESCRIBES = 131072, /* the line only builds the cluster, so its gaps fail nothing */
+  REQUEST_THREAD_SHIFT = 18,  /* the remaining bits are the low ones of calling_thread_number() */
 };
 
 /* A call with both flags is followed by a time-out in milliseconds.  It peeks only for as long as

@@ -5,6 +5,8 @@
 #include "sim/requests/world_history.h"
 #include "sim/scenario/commands/course.h"
 #include "sim/scenario/commands/gap_commands.h"
+#include "sim/scenario/database_origin.h"
+#include "sim/scenario/language/scenario_state.h"
 #include "sim/scenario/language/words.h"
 #include "sim/testing/protocol/remote_completion.h"
 #include "sim/testing/server/dll_state.h"
@@ -55,6 +57,10 @@ uint64_t server_first_own_notice(const struct server *server) {
 
 const struct gap_record *server_gaps(const struct server *server) {
   return &server->gaps;
+}
+
+bool server_is_rehearsal(const struct server *server) {
+  return server->options.jump_limit != NULL;
 }
 
 bool server_has_lab(const struct server *server) {
@@ -276,7 +282,9 @@ void server_request(struct server *server, struct server_client *client, enum re
     return;
   }
   receiver->reports_gaps = (flags & REQUEST_PROGRAM) != 0;
-  receiver->judges_gaps = (flags & REQUEST_SCRIPT) != 0;
+  receiver->judges_gaps = (flags & (REQUEST_SCRIPT | REQUEST_DESCRIBES)) != 0;
+  server->is_no_test =
+      server->is_no_test || (kind == REQUEST_LINE && (flags & REQUEST_NO_TEST) != 0);
   server_tell_owner(server, client, kind == REQUEST_LINE ? text : "");
   if (kind == REQUEST_LINE && (flags & REQUEST_OF_MODULES) == 0)
     course_note_line(server->world, text);
@@ -314,7 +322,11 @@ static bool continue_world(struct server *server, struct remote_answer *answer) 
     server->world = world_read(path, error, sizeof error);
   else
     server->world = world_open(path, false, error, sizeof error);
-  server->beginning = server->world != NULL ? server_snapshot_of(world_copy(server->world)) : NULL;
+  const struct server_options *options = &server->options;
+  bool fits = server->world != NULL &&
+              (options->file == NULL || database_origin_is(server->world, path, options->file_path,
+                                                           options->file, error, sizeof error));
+  server->beginning = fits ? server_snapshot_of(world_copy(server->world)) : NULL;
   if (server->beginning == NULL)
     remote_answer_fail(answer, WIN32_INVALID_DATA, "%s", error);
   else
@@ -337,7 +349,10 @@ static bool begin_with_scenario(struct server *server, struct remote_answer *ans
       server->world != NULL &&
       (path == NULL || world_save_in(server->world, path, false, false, error, sizeof error)) &&
       world_restore(server->world, server->beginning->world);
-  if (!ok)
+  const struct scenario_file *file = server_origin_file(server->beginning->origin, &(size_t){0});
+  if (ok)
+    world_set_bookmark(server->world, ORIGIN_BOOKMARK, (int64_t)file->digest);
+  else
     remote_answer_fail(answer, WIN32_INVALID_DATA, "%s", error);
   return ok;
 }
@@ -400,6 +415,7 @@ struct server *server_open(const struct server_options *options, struct remote_a
 }
 
 void server_finish(struct server *server) {
+  server_record_unmet_faults(server, NULL);
   server_end_all_waits(server);
   server->uncommitted = true; /* the clock, at least */
   if (server_keep(server) == WIN32_SUCCESS)

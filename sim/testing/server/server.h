@@ -36,9 +36,15 @@ struct journal_line {
   bool is_of_lab;
 };
 
+struct scenario_file;
+
 struct server_options {
-  const char *scenario;         /* its text; not used if the database holds a cluster */
-  const char *lab;              /* the scenario's name if it is to stop at its task, else NULL */
+  const char *scenario; /* its text; not used if the database holds a cluster */
+  const char *lab;      /* the scenario's name if it is to stop at its task, else NULL */
+  /* Optional: that scenario, and its path.  A database with the cluster of another one is refused.
+   */
+  const struct scenario_file *file;
+  const char *file_path;
   const struct world *world;    /* if not NULL, the server begins with a copy of it instead */
   const char *database;         /* NULL: in memory */
   bool leaves_database_at_load; /* the database then keeps the cluster that it has */
@@ -119,6 +125,8 @@ uint64_t server_first_own_notice(const struct server *server);
 
 /* The gaps that all clients have met.  Loading, restoring and undoing leave them as they are. */
 const struct gap_record *server_gaps(const struct server *server);
+
+bool server_is_rehearsal(const struct server *server);
 
 /* Whether the cluster is that of a lab. */
 bool server_has_lab(const struct server *server);

@@ -76,8 +76,8 @@ static bool attempt(struct server *server, struct server_wait *wait) {
   handles->on_control = NULL;
   gap_lines_of_differences(server->world, &call->gaps);
   /* In a rehearsal, the event's own thread drives. */
-  if (jumps_to_event(call) && (!server->clock.jumps || server->options.jump_limit != NULL ||
-                               !server_wait_drives(server, wait)))
+  if (jumps_to_event(call) &&
+      (!server->clock.jumps || server_is_rehearsal(server) || !server_wait_drives(server, wait)))
     return true;
   if ((can_wait(call) && call->result.number == WAIT_TIMEOUT) ||
       call->control.state == CONTROL_QUEUED)

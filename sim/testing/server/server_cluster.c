@@ -32,6 +32,8 @@ static void begin_generation(struct server *server, uint64_t steps, bool has_act
 }
 
 static void go_to(struct server *server, const struct server_snapshot *snapshot) {
+  server_record_unmet_faults(server, snapshot);
+  server->is_no_test = false;
   disconnect_clients(server);
   server_leave_lab(server);
   if (!world_restore(server->world, snapshot->world))

@@ -105,6 +105,8 @@ static void execute(void *context) {
                         &line->answer.line);
   if (server_attempt(line->server) != NULL) /* a lab has no notes */
     text_free(&line->answer.line.typed.note);
+  else if ((line->flags & REQUEST_NO_TEST) == 0 && !server_is_rehearsal(line->server))
+    world_line_require_proof(&line->answer.line);
   if (!line->bypasses_dll)
     return;
   world_line_free(&line->answer.line);
@@ -226,7 +228,7 @@ static void record(struct server *server, struct server_line *line, bool changed
 
 /* A rehearsal paces its program itself, and resource DLLs are clients that only answer. */
 static bool gives_turns(const struct server *server) {
-  return !server->replaying && server->options.jump_limit == NULL && server->dlls == NULL;
+  return !server->replaying && !server_is_rehearsal(server) && server->dlls == NULL;
 }
 
 static void watch_if_asked(struct server_line *line) {

@@ -166,8 +166,8 @@ static bool parse(struct server_origin *origin, const char *text, const char *na
 struct server_snapshot *server_build(struct server *server, const char *text, const char *lab,
                                      struct remote_answer *answer) {
   struct server_patience patience;
-  const struct scenario_options options = {.limits = server->options.limits,
-                                           .host = &patience.host};
+  const struct scenario_options options = {
+      .limits = server->options.limits, .host = &patience.host, .wants_proof = true};
   char error[LAB_ERROR_SIZE] = "out of memory";
   if (lab != NULL &&
       server_dlls_refuse(server, "a lab", "its submission could not be graded without the DLL",

@@ -126,6 +126,7 @@ struct server {
   uint64_t notices_seen;     /* by the waiting calls */
   uint64_t busy_period;      /* from 1; it ends when the cluster is quiet */
   bool period_has_change;
+  bool is_no_test;         /* the cluster has had a line with REQUEST_NO_TEST */
   bool has_acted;          /* a client has changed the cluster since it was replaced */
   uint64_t changes_before; /* world_change_count() at that time */
   uint32_t busy_group;
@@ -274,6 +275,12 @@ void server_find_host(struct server *server, const char *name, struct remote_ans
 void server_list_hosts(struct server *server, struct remote_answer *answer);
 void server_await_host_stop(struct server *server, struct server_client *client,
                             const char *request, struct server_receiver *receiver);
+
+/* --- server_faults.c --- */
+
+/* Call this before a snapshot replaces the cluster, or with NULL before the server ends.  Its
+ * faults that have not happened become entries of `gaps`, which fail the server's command. */
+void server_record_unmet_faults(struct server *server, const struct server_snapshot *next);
 
 /* --- server_labs.c --- */
 

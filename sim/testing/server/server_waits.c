@@ -158,7 +158,7 @@ bool server_wait_listens(const struct server *server, const struct server_wait *
   const struct server_client *client = wait->client;
   return wait->drive == DRIVES_AFTER_OWN_CHANGE && wait->thread != client->changer &&
          server_has_own_change(server, client) && !client->all_threads_drive &&
-         server->options.jump_limit == NULL;
+         !server_is_rehearsal(server);
 }
 
 bool server_wait_drives(const struct server *server, const struct server_wait *wait) {
@@ -170,7 +170,7 @@ bool server_wait_drives(const struct server *server, const struct server_wait *w
     return false;
   bool idle = world_next_time(server->world) > WORLD_TIME_MAX;
   bool polls = server_dlls_next_stop(server) != NEVER; /* one may find a failure */
-  bool has_end = wait->deadline != NEVER || (wait->is_line && server->options.jump_limit != NULL);
+  bool has_end = wait->deadline != NEVER || (wait->is_line && server_is_rehearsal(server));
   if (idle && ((wait->drive == DRIVES_UNLESS_IDLE && !polls) || !has_end))
     return false;
   return wait->drive != DRIVES_AFTER_OWN_CHANGE || server_has_own_change(server, wait->client);

@@ -37,6 +37,7 @@ struct gap_policy gap_options_policy(const struct gap_options *options) {
   policy.prints_note = policy.prints_note || options->prints_note;
   policy.not_found = options->not_found;
   policy.has_options = true;
+  policy.excuses_set_up = options->excuses_set_up;
   policy.has_advised = options->has_advised;
   if (options->only_lists || (options->is_client && gap_server_judges()))
     gap_policy_only_list(&policy);
@@ -52,6 +53,8 @@ int gap_options_export(struct gap_options *options) {
   text_free(&options->allowed);
   if (ok && !options->is_client && gap_options_policy(options).prints_note)
     ok = uv_os_setenv(GAP_NOTE_VARIABLE, "1") == 0;
+  if (ok && options->strict)
+    ok = uv_os_setenv(GAP_STRICT_JUDGE_VARIABLE, "1") == 0;
   return ok ? EXIT_AS_EXPECTED : complain("out of memory");
 }
 

@@ -12,6 +12,7 @@ struct gap_options {
   bool runs_script;    /* set by the subcommand: stand-ins would reach its command */
   bool only_lists;     /* set by the subcommand: the session is no test, unless it is strict */
   bool has_advised;    /* set by the subcommand: see struct gap_policy */
+  bool excuses_set_up; /* the same */
   struct text allowed; /* each pattern, followed by a semicolon */
   const char *stand_ins, *stand_ins_to_write;
   char stand_ins_path[FILE_PATH_SIZE]; /* of the option or the variable, in full; may be empty */

@@ -82,3 +82,22 @@ int powershell_modules_export(const char *modules) {
     result = set_dotnet_settings();
   return result != 0 ? result : set_session();
 }
+
+/* A session configuration imports the modules without a change to the caller's arguments. */
+void powershell_modules_add_pwsh(struct string_list *words, const char *pwsh, const char *modules,
+                                 const char *const *arguments) {
+  struct text configuration = {.bytes = NULL};
+  text_format(&configuration, "%s/session.pssc", modules);
+  const char *const at_prompt[] = {"-NoLogo", "-NoExit", "-Command",
+                                   "Import-Module FailoverClusters, Hyper-V, Wsfcsim", NULL};
+  string_list_add(words, pwsh);
+  if (arguments[0] == NULL) {
+    arguments = at_prompt;
+  } else if (strcmp(arguments[0], "-ConfigurationFile") != 0) {
+    string_list_add(words, "-ConfigurationFile");
+    string_list_add(words, text_get(&configuration));
+  }
+  for (; *arguments != NULL; arguments++)
+    string_list_add(words, *arguments);
+  text_free(&configuration);
+}

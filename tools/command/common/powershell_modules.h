@@ -2,6 +2,7 @@
 #define TOOLS_COMMAND_COMMON_POWERSHELL_MODULES_H
 /* For the subcommands that start PowerShell with the modules. */
 #include "sim/text/file_identity.h"
+#include "sim/text/string_list.h"
 
 #define POWERSHELL_MISSING                                                                         \
   "there is no pwsh in PATH; install PowerShell 7.4 or later "                                     \
@@ -27,6 +28,11 @@ int powershell_modules_export(const char *modules);
 
 /* Puts a folder below that of the modules at the front of a search path. Returns the same. */
 int powershell_modules_prepend(const char *variable, const char *modules, const char *below);
+
+/* Appends the command that runs `pwsh` with the modules and these arguments, which end with NULL.
+ */
+void powershell_modules_add_pwsh(struct string_list *words, const char *pwsh, const char *modules,
+                                 const char *const *arguments);
 
 /* If this is 1, PowerShell exits with 2 when the modules cannot open their cluster at import. */
 #define POWERSHELL_NEEDS_CLUSTER_VARIABLE "WSFCSIM_NEEDS_CLUSTER"

@@ -2,6 +2,7 @@
 #include "sim/scenario/commands/gap_commands.h"
 #include "sim/scenario/commands/lab_commands.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/language/file_purpose.h"
 #include "sim/testing/protocol/remote_connection.h"
 #include "sim/testing/protocol/remote_lines.h"
 #include "tools/command/subcommands.h"
@@ -10,6 +11,7 @@
 struct connected {
   struct text opening; /* the settings that the new cluster is created with */
   bool created;
+  uint32_t flags;   /* of every line */
   size_t next_host; /* no later line before this one declares a host */
 };
 
@@ -42,8 +44,7 @@ static bool hosts_follow(struct connected *run, const struct scenario *scenario,
 static bool ask(struct connected *run, struct scenario *scenario, enum remote_request kind,
                 const char *text) {
   struct remote_answer answer;
-  remote_request(kind,
-                 REQUEST_SCRIPT | (hosts_follow(run, scenario, text) ? REQUEST_HOSTS_FOLLOW : 0U),
+  remote_request(kind, run->flags | (hosts_follow(run, scenario, text) ? REQUEST_HOSTS_FOLLOW : 0U),
                  text, &answer);
   scenario->refused = answer.line.refused;
   scenario->failed = answer.line.failed;
@@ -83,7 +84,8 @@ static bool execute(void *context, struct scenario *scenario, const char *line) 
 
 struct scenario_result connected_run(const char *path, const struct scenario_file *file,
                                      const struct scenario_options *options) {
-  struct connected run = {.created = false};
+  struct connected run = {.flags = REQUEST_SCRIPT |
+                                   (scenario_file_asserts(file) ? 0U : REQUEST_NO_TEST)};
   struct scenario_options remote = *options;
   struct remote_answer answer = {0};
   remote.execute = execute;

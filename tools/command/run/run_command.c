@@ -263,8 +263,6 @@ static int finish(struct run *run, const char *path, const struct scenario_file 
     return finish_known(run, path, known, result);
   run->passed += result->end == SCENARIO_AS_EXPECTED;
   run->differences += result->differences;
-  if (!run->tap && result->end == SCENARIO_NOT_RUN)
-    printf("NOT RUN ");
   if (!run->tap)
     terminal_write_safely(result->end == SCENARIO_UNUSABLE ? stderr : stdout,
                           text_get(&result->report));
@@ -274,10 +272,10 @@ static int finish(struct run *run, const char *path, const struct scenario_file 
     print_format(stdout, "%s%s: stopped at %" PRIu64 ".%06" PRIu64 " s%s\n",
                  run->tap ? "Bail out! " : "", path, result->now / 1000000, result->now % 1000000,
                  run->options.database != NULL ? "; continue with --continue" : "");
-  return result->end == SCENARIO_AS_EXPECTED || result->end == SCENARIO_NOT_RUN ? EXIT_AS_EXPECTED
-         : result->end == SCENARIO_DIFFERS                                      ? EXIT_DIFFERENCE
-         : result->end == SCENARIO_STOPPED                                      ? EXIT_STOPPED
-                                                                                : EXIT_UNUSABLE;
+  return result->end == SCENARIO_AS_EXPECTED ? EXIT_AS_EXPECTED
+         : result->end == SCENARIO_DIFFERS   ? EXIT_DIFFERENCE
+         : result->end == SCENARIO_STOPPED   ? EXIT_STOPPED
+                                             : EXIT_UNUSABLE;
 }
 
 static double seconds_since(uint64_t began_ns) {
@@ -356,7 +354,7 @@ static int run_file(struct run *run, const char *path) {
   if (run->options.elsewhere == NULL && lab_has_task(&file))
     page_source_note_missing_goal(path);
   int end = finish(run, path, &file, &result);
-  run->unusable += end == EXIT_UNUSABLE;
+  run->unusable += end == EXIT_UNUSABLE && result.end != SCENARIO_NOT_RUN;
   if (run->explain && run->paths.count > 1)
     printf("\n");
   if ((run->paths.count == 1 || run->digests) && end != EXIT_UNUSABLE && !run->rewrite &&
@@ -370,11 +368,10 @@ static int run_file(struct run *run, const char *path) {
     end = EXIT_DIFFERENCE;
   if (result.not_restored) /* an error for a CI system, whatever the outputs were */
     text_format(&result.report, "%s: the cluster was not completely restored\n", path);
-  enum scenario_end kept = result.not_restored              ? SCENARIO_UNUSABLE
-                           : result.end == SCENARIO_NOT_RUN ? SCENARIO_NOT_RUN
-                           : end == EXIT_AS_EXPECTED        ? SCENARIO_AS_EXPECTED
-                           : end == EXIT_DIFFERENCE         ? SCENARIO_DIFFERS
-                                                            : result.end;
+  enum scenario_end kept = result.not_restored || result.end == SCENARIO_NOT_RUN ? SCENARIO_UNUSABLE
+                           : end == EXIT_AS_EXPECTED ? SCENARIO_AS_EXPECTED
+                           : end == EXIT_DIFFERENCE  ? SCENARIO_DIFFERS
+                                                     : result.end;
   if (!keep(run, path, kept, text_get(&result.report), result.commands, began_ns))
     end = EXIT_UNUSABLE;
   print_changes(run, &result);
@@ -438,7 +435,7 @@ static void sum_up_simulated(const struct run *run) {
   printf("%s%zu scenarios, %zu commands, %zu difference%s", run->tap ? "# " : "", run->files,
          run->commands, run->differences, run->differences == 1 ? "" : "s");
   if (run->gaps.failed_files > 0)
-    printf(", %zu failed for gaps", run->gaps.failed_files);
+    printf(", %zu failed for gaps, refusals or faults", run->gaps.failed_files);
   printf("%s, %.1f s\n", run->unusable > 0 ? ", some unusable" : "", seconds_since(run->began_ns));
 }
 
@@ -490,11 +487,13 @@ static int run_all(struct run *run) {
     sum_up_simulated(run);
   if (run->junit != NULL && !report_write_junit(&run->report, run->junit, error))
     return complain("run: --junit: %s", error);
-  if (end == EXIT_AS_EXPECTED && run->not_run == run->paths.count) {
-    (void)fflush(stdout);
-    return complain("run: no scenario could run on this cluster; if its nodes, networks or VMs "
-                    "have other names, use --map NODE1=HV01,...");
-  }
+  (void)fflush(stdout);
+  if (run->not_run == run->paths.count)
+    (void)complain("run: no scenario could run on this cluster; if its nodes, networks or VMs "
+                   "have other names, use --map NODE1=HV01,...");
+  else if (run->not_run > 0)
+    (void)complain("run: a scenario that is NOT RUN has not passed; name only those that can run "
+                   "on this cluster");
   return end;
 }
 
@@ -504,7 +503,7 @@ static bool withdraw_run_report(const struct command_line *line, const char *pat
 }
 
 static int run_command(const struct command_line *line) {
-  struct run run = {0};
+  struct run run = {.options.wants_proof = true};
   int result = command_line_store(line, &run);
   if (run_gaps_begin(&run.gaps) != EXIT_AS_EXPECTED)
     result = EXIT_UNUSABLE;
@@ -540,9 +539,11 @@ const struct subcommand run_subcommand = {
     .usages = {"FILE|FOLDER... [OPTIONS]"},
     .description =
         "Runs scenarios and compares their output with the expected output. A folder stands for "
-        "every *.scn file below it. The exit code is 1 if any output differs, or if a file with a "
-        "check meets a gap. It is 2 if an input "
-        "cannot be used. On a real cluster it is also 2 if no scenario could run, and 3 if "
+        "every *.scn file below it. The exit code is 1 if any output differs, a file meets a gap, "
+        "a "
+        "check proves nothing, or a file with a check has a fault that never happened. It is 2 if "
+        "an input "
+        "cannot be used. On a real cluster it is also 2 if a scenario could not run, and 3 if "
         "--restore "
         "left a change. 'wsfcsim help language' lists the commands of a scenario.",
     .groups = {{"Options", option_table, 0},

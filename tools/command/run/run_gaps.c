@@ -9,14 +9,15 @@
 
 int run_gaps_begin(struct run_gaps *gaps) {
   int result = gap_options_export(&gaps->options);
+  gaps->options.excuses_set_up = true;
   gaps->policy = gap_options_policy(&gaps->options);
   return result;
 }
 
-/* A file that asserts nothing only shows what happens, and a lab's checks are a trainee's goal. */
+/* A lab's checks are a trainee's goal, and a description only builds a cluster. */
 static bool is_test(const struct scenario_file *file) {
   for (size_t i = 0; i < file->count; i++)
-    if (scenario_line_asserts(file->commands[i].text))
+    if (!file->commands[i].describes)
       return !lab_has_task(file);
   return false;
 }
@@ -30,7 +31,8 @@ static void set_rule_of_library(enum gap_rule rule) {
 /* Only the file's own lines count, and not the calls that examine or restore the cluster. */
 static bool execute_judged(void *context, struct scenario *scenario, const char *line) {
   const struct run_gaps *gaps = context;
-  set_rule_of_library(gaps->policy.rule);
+  if (!scenario->file->commands[scenario->current].describes)
+    set_rule_of_library(gaps->policy.rule);
   bool ok = scenario_execute(scenario, line);
   set_rule_of_library(GAPS_ARE_LISTED);
   return ok;

@@ -191,9 +191,8 @@ static struct server *open_server(struct serve *serve) {
   struct text text = {0};
   struct remote_answer answer = {0};
   struct server *server = NULL;
-  if (serve->file != NULL && serve->database != NULL && world_is_saved_in(serve->database))
-    (void)complain("serve: %s contains a cluster, which is continued; %s is not run",
-                   serve->database, serve->file);
+  bool skips_file =
+      serve->file != NULL && serve->database != NULL && world_is_saved_in(serve->database);
   if (serve->file == NULL ||
       scenario_file_read(serve->file, &file, answer.line.error, sizeof answer.line.error)) {
     remote_scenario_text(&file, &text);
@@ -202,6 +201,8 @@ static struct server *open_server(struct serve *serve) {
                     : text.failed       ? ""
                                         : text_get(&text),
         .lab = lab_has_task(&file) ? serve->file : NULL,
+        .file = serve->file != NULL ? &file : NULL,
+        .file_path = serve->file,
         .database = serve->database,
         .leaves_database_at_load = serve->is_for_session,
         .records_dashboard = serve->http.ss_family != 0,
@@ -222,6 +223,9 @@ static struct server *open_server(struct serve *serve) {
     (void)complain("serve: warning: %.*s", (int)strcspn(warning, "\n"), warning);
   if (server == NULL)
     (void)complain("%s", answer.line.error);
+  else if (skips_file && !serve->is_for_session)
+    (void)complain("serve: %s contains a cluster, which is continued; %s is not run",
+                   serve->database, serve->file);
   remote_answer_free(&answer);
   text_free(&text);
   scenario_file_free(&file);
@@ -333,10 +337,14 @@ static int announce(const struct serve *serve, bool has_command) {
   return EXIT_AS_EXPECTED;
 }
 
+static bool is_pwsh(const char *program) {
+  return utf8_is_listed(path_base_name(program), "pwsh pwsh-preview");
+}
+
 /* Any other command is the user's own test for Linux, and not a script for Windows. */
 static bool is_script_runner(const char *program) {
   const char *suffix = strrchr(program, '.');
-  return utf8_is_listed(path_base_name(program), "pwsh pwsh-preview ansible ansible-playbook") ||
+  return is_pwsh(program) || utf8_is_listed(path_base_name(program), "ansible ansible-playbook") ||
          (suffix != NULL && utf8_is_listed(suffix, ".ps1"));
 }
 
@@ -411,8 +419,21 @@ static int serve_command(const struct command_line *line) {
   struct serve serve = {0};
   (void)server_clock_parse("slept", &serve.clock);
   int result = take_options(line, &serve);
-  return result == EXIT_AS_EXPECTED ? serve_to_end(&serve, line->operands + line->before_separator)
-                                    : result;
+  const char **command = line->operands + line->before_separator;
+  char modules[FILE_PATH_SIZE];
+  if (result != EXIT_AS_EXPECTED)
+    return result;
+  if (command[0] == NULL || !is_pwsh(command[0]) || !powershell_modules_find(modules))
+    return serve_to_end(&serve, command);
+  /* Nothing can stand before a script's `param`, whose defaults may read COMPUTERNAME. */
+  struct string_list words = {0};
+  powershell_modules_add_pwsh(&words, command[0], modules, command + 1);
+  char **with_modules = string_list_vector(&words);
+  result = with_modules != NULL ? serve_to_end(&serve, (const char **)with_modules)
+                                : complain("serve: out of memory");
+  free(with_modules);
+  string_list_free(&words);
+  return result;
 }
 
 /* A client may not have the variables that choose a cluster, so the server takes them over. */
@@ -422,8 +443,7 @@ int serve_database_to_session(const struct gap_options *gaps, const char **comma
   const char *clock = session_variable("WSFCSIM_CLOCK");
   snprintf(database, sizeof database, "%s", session_variable("WSFCSIM_DB"));
   snprintf(scenario, sizeof scenario, "%s", session_variable("WSFCSIM_SCENARIO"));
-  struct serve serve = {.file =
-                            scenario[0] == '\0' || world_is_saved_in(database) ? NULL : scenario,
+  struct serve serve = {.file = scenario[0] == '\0' ? NULL : scenario,
                         .database = database,
                         .explain = strcmp(session_variable(LIVE_STORY_VARIABLE), "1") == 0,
                         .is_for_session = true,

@@ -7,6 +7,7 @@
 #include "sim/scenario/commands/scenario_command.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/scenario/language/saved_lines.h"
+#include "sim/scenario/session_file.h"
 #include "sim/scenario/unrecorded_output.h"
 #include "sim/testing/protocol/remote_lines.h"
 #include "sim/text/json_writer.h"
@@ -64,9 +65,8 @@ struct session_answer shell_ask_server(struct shell *shell, enum remote_request 
                                        uint32_t flags, const char *text) {
   const struct world_line *answer = &shell->remote.line;
   remote_answer_free(&shell->remote);
-  remote_request(kind, flags, text, &shell->remote);
+  remote_request(kind, flags | (shell->terminal ? REQUEST_NO_TEST : 0U), text, &shell->remote);
   assertion_note_print(text, &answer->typed.note);
-  shell->has_assertion = shell->has_assertion || scenario_line_asserts(text);
   gap_command_follow(text, &answer->typed.gaps, &shell->served_gaps);
   return (struct session_answer){.ok = answer->ok,
                                  .output = text_get(&answer->output),
@@ -252,10 +252,31 @@ bool shell_help(struct shell *shell, const struct words *words) {
 /* --- lines --- */
 
 /* In a lab, the grade is the result, and a trainee's checks are only a way to look. */
-bool shell_count_failure(struct shell *shell, const char *line) {
+static bool counts_failures(const struct shell *shell) {
   struct remote_standing standing;
-  bool counts = !shell->json && shell->lab == NULL &&
-                (shell->session != NULL || !remote_lab_standing(&standing));
+  return !shell->json && shell->lab == NULL &&
+         (shell->session != NULL || !remote_lab_standing(&standing));
+}
+
+void shell_count_refusal(struct shell *shell, size_t line) {
+  if (shell->terminal || !counts_failures(shell))
+    return;
+  shell->failures++;
+  (void)complain("line %zu: the run fails, because a request was refused or has failed. If you "
+                 "expect that, give "
+                 "the cmdlet -ErrorAction Ignore, or put it into try and catch.",
+                 line);
+}
+
+void shell_follow_gaps(struct shell *shell, bool are_excused) {
+  gap_record_follow(&shell->judged_gaps,
+                    shell->session != NULL ? &session_scenario(shell->session)->gaps
+                                           : &shell->served_gaps,
+                    NULL, are_excused);
+}
+
+bool shell_count_failure(struct shell *shell, const char *line) {
+  bool counts = counts_failures(shell);
   shell->failures += counts;
   /* The text of a failed `await` does not name its object, and a pipe does not show the line. */
   if (counts && !shell->terminal && scenario_line_effect(line) == LINE_AWAITS)
@@ -315,9 +336,31 @@ static bool server_line_is_excused(const struct shell *shell, const struct scena
          saved_lines_have(file, line);
 }
 
+static struct session_answer run_line_of_file(struct shell *shell, const struct scenario_file *file,
+                                              const struct scenario_command *command,
+                                              bool with_previous) {
+  bool describes = shell->is_in_set_up || command->describes;
+  uint32_t flags = REQUEST_HOSTS_FOLLOW | (describes ? REQUEST_DESCRIBES : 0U) |
+                   (file->has_task ? REQUEST_NO_TEST : 0U);
+  shell_follow_gaps(shell, false);
+  struct session_answer answer =
+      shell->session != NULL ? shell_run_line(shell, command->text, with_previous, file, NULL)
+                             : shell_ask_server(shell, REQUEST_LINE, flags, command->text);
+  shell_follow_gaps(shell, describes || file->has_task);
+  return answer;
+}
+
+/* As in `wsfcsim run`, an included file need not state its output, except that of a refusal. */
+static bool was_refused(const struct shell *shell, const struct scenario_file *file,
+                        const struct session_answer *answer) {
+  uint32_t status = shell->session != NULL ? session_scenario(shell->session)->error_status
+                                           : shell->remote.line.error_status;
+  return (answer->refused || status != WIN32_SUCCESS) && !shell->json && !file->has_task;
+}
+
 static bool run_commands(struct shell *shell, const struct scenario_file *file, const char *path,
                          size_t *differences) {
-  bool has_run = false;
+  bool has_run = false, has_refusal = false;
   size_t unrecorded = 0;
   tell_other_release(path, file);
   for (size_t i = 0; i < file->count; i++) {
@@ -325,10 +368,7 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
     const char *source = command->path != NULL ? command->path : path;
     if (shell->terminal)
       print_format(stdout, "> %s\n", command->text);
-    struct session_answer answer =
-        shell->session != NULL
-            ? shell_run_line(shell, command->text, has_run, file, NULL)
-            : shell_ask_server(shell, REQUEST_LINE, REQUEST_HOSTS_FOLLOW, command->text);
+    struct session_answer answer = run_line_of_file(shell, file, command, has_run);
     if (!answer.ok && !server_line_is_excused(shell, file, command->text)) {
       char error[SENTENCE_ROOM];
       snprintf(error, sizeof error, "%s", answer.error);
@@ -341,12 +381,14 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
                                               : "the commands before it stay in effect");
     }
     bool is_invalid = !answer.ok || answer.excused;
-    bool differs = is_invalid || (strcmp(answer.output, command->expected) != 0 &&
-                                  scenario_output_is_compared(command));
+    bool differs =
+        is_invalid || (strcmp(answer.output, command->expected) != 0 &&
+                       (scenario_output_is_compared(command) || was_refused(shell, file, &answer)));
     has_run = has_run || !is_invalid;
     *differences += differs;
     unrecorded +=
         differs && !is_invalid && command->expected[0] == '\0' && !answer.failed && !answer.refused;
+    has_refusal = has_refusal || (differs && answer.refused && command->expected[0] == '\0');
     shell->expected = differs ? command->expected : NULL;
     shell_print(shell, command->text, &answer);
     shell->expected = NULL;
@@ -355,6 +397,8 @@ static bool run_commands(struct shell *shell, const struct scenario_file *file, 
   }
   if (unrecorded > 0 && unrecorded == *differences && !shell->json)
     print_format(stdout, "%s: %s\n", path, UNRECORDED_OUTPUT_ADVICE);
+  if (has_refusal && !shell->json)
+    print_format(stdout, "%s: %s\n", path, UNEXPECTED_REFUSAL_ADVICE);
   return true;
 }
 

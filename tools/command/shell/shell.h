@@ -21,9 +21,11 @@ struct shell {
   bool over;                   /* exit was typed */
   size_t line;                 /* of the input, from 1; for messages */
   size_t differences;          /* between what a scenario expects and what its commands printed */
-  size_t failures;             /* lines of the input that are a false `check` or `await` */
-  bool has_assertion;          /* a line was a `check`, or an `await` of a value */
+  size_t failures;    /* lines of the input that are refused, or a false `check` or `await` */
+  bool has_assertion; /* a line of the session was a `check`, or an `await` of a value */
   struct gap_record served_gaps; /* those of this shell's lines, if it is attached to a server */
+  struct gap_record judged_gaps; /* the same or the session's, where a set-up's are excused */
+  bool is_in_set_up;             /* the scenario FILE of the command line runs */
   const char *expected;          /* what a command that differs should have printed; NULL */
   struct lab_session *lab;       /* NULL unless a lab is active in the session */
   size_t lab_setup_count;        /* the lines of the transcript that came before the trainee's */
@@ -49,6 +51,13 @@ bool shell_line(struct shell *shell, const char *line);
 
 /* Call this if a line of the input has `failed`.  Returns whether that changes the exit code. */
 bool shell_count_failure(struct shell *shell, const char *line);
+
+/* Call this if the cluster has refused a request of this line of the input, and nothing has handled
+ * that. */
+void shell_count_refusal(struct shell *shell, size_t line);
+
+/* Brings `judged_gaps` up to date. */
+void shell_follow_gaps(struct shell *shell, bool are_excused);
 
 /* Whether the line is one of the shell's own.  Help about PowerShell is the console's. */
 bool shell_is_own_line(const char *line);

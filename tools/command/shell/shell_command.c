@@ -1,5 +1,6 @@
 /* wsfcsim shell: a session at a terminal, or from a pipe. */
 #include "sim/requests/world.h"
+#include "sim/scenario/commands/fault_check.h"
 #include "sim/scenario/language/scenario_file.h"
 #include "sim/scenario/session_file.h"
 #include "sim/testing/protocol/remote_connection.h"
@@ -199,7 +200,9 @@ static int run_session(struct shell *shell, const struct shell_options *options)
     session_journal_tell();
     journal = session_journal_open(&shell->journal);
   }
+  shell->is_in_set_up = true;
   bool ok = options->file == NULL || shell_run_file(shell, options->file);
+  shell->is_in_set_up = false;
   if (options->lab != NULL)
     ok = shell_begin_lab(shell, options->lab);
   shell_tell_story(shell, true);
@@ -236,14 +239,17 @@ static int prepare_story(struct shell *shell, struct scenario_options *options) 
 }
 
 /* Piped lines are judged as a file of 'wsfcsim run' is. A server with a command judges itself. */
-static int conclude_gaps(const struct shell *shell, struct gap_options gaps, int result) {
+static int conclude_gaps(struct shell *shell, const struct shell_options *options, int result) {
+  struct gap_options gaps = options->gaps;
   gaps.is_client = shell->session == NULL;
-  gaps.only_lists =
-      shell->terminal || shell->json || !shell->has_assertion || shell->started_lab != NULL;
+  gaps.only_lists = shell->terminal || shell->json || shell->started_lab != NULL;
+  gaps.excuses_set_up = true;
+  shell_follow_gaps(shell, false);
+  if (shell->has_assertion && !gaps.only_lists && shell_world(shell) != NULL &&
+      options->scenario.database == NULL && result != EXIT_UNUSABLE)
+    fault_check_record_all(shell_world(shell), 0, &shell->judged_gaps);
   (void)fflush(stdout);
-  return gap_options_conclude(
-      &gaps, gaps.is_client ? &shell->served_gaps : &session_scenario(shell->session)->gaps,
-      result);
+  return gap_options_conclude(&gaps, &shell->judged_gaps, result);
 }
 
 static int run_shell(struct shell_options options) {
@@ -256,6 +262,7 @@ static int run_shell(struct shell_options options) {
                         .trainee = options.trainee,
                         .terminal = !options.json && uv_guess_handle(0) == UV_TTY &&
                                     uv_guess_handle(1) == UV_TTY};
+  options.scenario.wants_proof = !shell.terminal;
   if (options.explain && prepare_story(&shell, &options.scenario) != EXIT_AS_EXPECTED)
     return EXIT_UNUSABLE;
   if (!remote_is_named() &&
@@ -269,8 +276,9 @@ static int run_shell(struct shell_options options) {
   else if (shell.session == NULL && !shell_execute(&shell, "", false).ok)
     result = complain("shell: %s", shell.remote.line.error);
   else
-    result = conclude_gaps(&shell, options.gaps, run_session(&shell, &options));
+    result = conclude_gaps(&shell, &options, run_session(&shell, &options));
   gap_record_clear(&shell.served_gaps);
+  gap_record_clear(&shell.judged_gaps);
   typed_text_close(shell.typed);
   shell_leave_lab(&shell);
   remote_answer_free(&shell.remote);
@@ -299,7 +307,8 @@ const struct subcommand shell_subcommand = {
         "Runs the scenario FILE, then reads everyday PowerShell and the simulator's commands from "
         "the terminal or a pipe. The shell has "
         "completion, undo, snapshots and labs, and can save the session as a scenario. Input from "
-        "a pipe stops at its first error, with exit code 2. If one of its check or await lines "
+        "a pipe stops at its first error, with exit code 2. If a request is refused, or a check or "
+        "await "
         "fails, the rest runs and the exit code is 1. An existing database is continued. If "
         "WSFCSIM_SERVER is "
         "set, the shell uses the cluster of 'wsfcsim serve'.",

@@ -1,6 +1,7 @@
 /* shell --explain */
 #include "sim/scenario/assertion_note.h"
 #include "sim/scenario/commands/scenario_command.h"
+#include "sim/scenario/language/file_purpose.h"
 #include "sim/scenario/session_file.h"
 #include "sim/testing/story/narrator.h"
 #include "sim/training/labs/lab_attempt.h"
@@ -22,7 +23,8 @@ struct session_answer shell_run_line(struct shell *shell, const char *line, bool
       typed != NULL ? session_run_typed(shell->session, line, with_previous, typed)
                     : session_run_of_file(shell->session, file, line, with_previous);
   if (answer.ok && shell->lab == NULL) {
-    shell->has_assertion = shell->has_assertion || scenario_line_asserts(line);
+    shell->has_assertion =
+        shell->has_assertion || ((file == NULL || !file->has_task) && scenario_line_asserts(line));
     assertion_note_print(line, &session_scenario(shell->session)->note);
     answer.note = text_get(&session_scenario(shell->session)->note);
   }

@@ -1,4 +1,5 @@
 #include "tools/command/shell/typed_text.h"
+#include "model/state/status.h"
 #include "sim/requests/world.h"
 #include "sim/testing/protocol/remote_completion.h"
 #include "sim/testing/protocol/remote_lines.h"
@@ -175,6 +176,11 @@ static void run_line(struct typed_text *typed, const struct console_line *line) 
     (void)snprintf(typed->unshown, sizeof typed->unshown, "%.*s", (int)strcspn(output, "\n"),
                    output);
   }
+  /* The status of `control` or `move` is its answer.  The console knows of a cmdlet's refusal. */
+  struct words words;
+  if (answer.error_status != WIN32_SUCCESS && !answer.refused &&
+      !words_begin(line->text, "control", &words) && !words_begin(line->text, "move", &words))
+    shell_count_refusal(shell, typed->first_line);
   console_answer(typed->console, &answer);
   world_line_free(&answer);
 }
@@ -210,6 +216,8 @@ static bool run(struct typed_text *typed) {
   if (typed->unshown[0] != '\0' && !shell->terminal)
     (void)complain("line %zu: %s", typed->first_line, typed->unshown);
   typed->unshown[0] = '\0';
+  if (console_was_refused(typed->console))
+    shell_count_refusal(shell, typed->first_line);
   shell_keep_journal(shell);
   return !typed->failed;
 }

@@ -51,7 +51,7 @@ namespace Wsfcsim
         private static extern void WsfcsimFindPlacesWith(PlaceFinder finder);
 
         [DllImport(ClusApi.Library)]
-        private static extern void WsfcsimJudgeGapsBy(byte[] strict, byte[] allowed);
+        private static extern void WsfcsimJudgeGapsBy(byte[] strict, byte[] allowed, bool isAtPrompt);
 
         // A field, so that the delegate lives as long as the library can call it.
         private static readonly PlaceFinder Finder = WritePlace;
@@ -93,6 +93,7 @@ namespace Wsfcsim
                 return; // the first cmdlet reports that the library cannot be loaded
             }
             SendPolicy();
+            RunningTest.Watch();
             AppDomain.CurrentDomain.ProcessExit += (sender, e) =>
             {
                 StrayPaths.FindWritten();
@@ -123,7 +124,8 @@ namespace Wsfcsim
         private static void SendPolicy() =>
             WsfcsimJudgeGapsBy(
                 Utf8(Environment.GetEnvironmentVariable("WSFCSIM_STRICT") ?? (ConsolePrompt.IsShown ? "0" : "")),
-                Utf8(Environment.GetEnvironmentVariable("WSFCSIM_ALLOW_GAP") ?? "")
+                Utf8(Environment.GetEnvironmentVariable("WSFCSIM_ALLOW_GAP") ?? ""),
+                ConsolePrompt.IsShown
             );
 
         internal static byte[] Utf8(string text) => Encoding.UTF8.GetBytes(text.Replace('\0', '?') + "\0");

@@ -39,7 +39,7 @@ namespace Wsfcsim
             }
         }
 
-        // Child processes, such as those of Start-Job, inherit this variable and warn that their cluster is separate.
+        // Child processes, such as those of Start-Job, inherit this variable. A cluster of their own is a gap.
         private static void MarkSession()
         {
             string own = Environment.ProcessId.ToString(CultureInfo.InvariantCulture),
@@ -164,13 +164,13 @@ namespace Wsfcsim
             }
         }
 
-        // A session starts on the first node of its cluster.
-        private static void BeOnFirstNode()
+        // A session runs on the host that --node names. If a new cluster has none, it runs on the first node.
+        private static void BeOnOwnNode()
         {
-            string first;
+            string first = Variable("WSFCSIM_NODE") is string named ? HostFacts.Find(named)?.Name : null;
             try
             {
-                first = ClusterHandle.NamesOf(null, ClusApi.EnumNode).FirstOrDefault();
+                first ??= ClusterHandle.NamesOf(null, ClusApi.EnumNode).FirstOrDefault();
             }
             catch (ClusterCmdletException)
             {
@@ -212,7 +212,7 @@ namespace Wsfcsim
                 Calls++;
                 if (IsRehearsal)
                     Rehearsal.CountRead();
-                RecordJob();
+                RecordSeparateCluster();
                 if (_early != null && _early != Described)
                     _open = false;
                 _early = null;
@@ -225,29 +225,33 @@ namespace Wsfcsim
                     BeOnNamedNode();
                     return;
                 }
-                // On Windows a job sees the same cluster as its caller.
-                _isNewJob = _startedByAnother && IsJob;
-                if (StandInFile.Name == "") // otherwise every job imports the modules, and only a use counts
-                    RecordJob();
+                _isSeparate = _startedByAnother && (IsJob || Variable("WSFCSIM_DB") == null);
+                if (IsJob && StandInFile.Name == "") // otherwise every job imports the modules, and only a use counts
+                    RecordSeparateCluster();
+                bool isSeparate = _isSeparate;
+                _isSeparate = false; // opening is no use
                 Open(Variable("WSFCSIM_SCENARIO"), Variable("WSFCSIM_DB"), Variable("WSFCSIM_CLOCK"));
                 BeOnNamedNode();
-                if (_startedByAnother)
-                    _warning =
-                        "This process has a simulated cluster of its own. "
-                        + "Changes made here are not visible in the session that started it.";
+                _isSeparate = isSeparate;
             }
         }
 
         /// <summary>Start-Job starts pwsh with -s.</summary>
         internal static bool IsJob => Environment.GetCommandLineArgs().ElementAtOrDefault(1) == "-s";
 
-        private static bool _isNewJob;
+        // On Windows, a job or a second pwsh sees the same cluster as its caller.
+        private static bool _isSeparate;
 
-        private static void RecordJob()
+        private static void RecordSeparateCluster()
         {
-            if (_isNewJob)
-                Gaps.Record(GapKind.Feature, "the session's cluster in a job");
-            _isNewJob = false;
+            if (!_isSeparate)
+                return;
+            _isSeparate = false;
+            Gaps.Record(GapKind.Feature, "the session's cluster in " + (IsJob ? "a job" : "another process"));
+            Warn(
+                "This process has a simulated cluster of its own. "
+                    + "Changes made here are not visible in the session that started it."
+            );
         }
 
         // `wsfcsim powershell --node` sets this variable. With a wrong name no cmdlet may run on another host.
@@ -329,16 +333,17 @@ namespace Wsfcsim
         {
             lock (Lock)
             {
+                using var own = new OwnRequests();
                 ClusterHandle.Forget(); // even if opening failed
                 CimSubscription.Forget();
                 Answer read = Read(answer);
                 _open = true;
-                _inLab = false;
+                _inLab = _isSeparate = false;
                 _loads = read.Loads;
                 _early = null;
                 HostClock.Reset(read.Time);
                 HostDrives.Reset(); // first, so that changes to the old cluster's files are not applied to this one
-                BeOnFirstNode();
+                BeOnOwnNode();
                 WSManProvider.Lists.Clear();
                 HostStore.Clear();
                 return read;
@@ -415,7 +420,7 @@ namespace Wsfcsim
                 WSManProvider.Lists.Clear();
                 HostStore.Clear();
                 if (Visits.Count == 0 && Variable("WSFCSIM_NODE") == null && HostFacts.Find(Computer) == null)
-                    BeOnFirstNode();
+                    BeOnOwnNode();
             }
         }
 

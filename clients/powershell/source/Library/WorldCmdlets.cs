@@ -59,7 +59,7 @@ namespace Wsfcsim
         [Parameter(Position = 0)]
         public string Scenario { get; set; }
 
-        /// <summary>The database that stores the cluster. An existing one continues from its saved state.</summary>
+        /// <summary>The database that stores the cluster. An existing one continues, and takes no scenario.</summary>
         [Parameter]
         public string Database { get; set; }
 
@@ -80,8 +80,8 @@ namespace Wsfcsim
         protected override void Run()
         {
             ParallelTests.ClaimCluster(this);
-            using var own = new OwnRequests();
             Warn(Library.Open(Whole(Scenario), Whole(Database), Clock));
+            using var own = new OwnRequests();
             SkippedSleep.Chosen = MyInvocation.BoundParameters.ContainsKey(nameof(SkipSleep))
                 ? SkipSleep.IsPresent
                 : null;

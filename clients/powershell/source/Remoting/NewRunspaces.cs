@@ -34,15 +34,17 @@ namespace Wsfcsim
         /// <summary>For a runspace that gets the simulated commands in another way.</summary>
         internal static void Exempt(Runspace runspace) => Known.Add(runspace, runspace);
 
+        /// <summary>The runspaces of this process.</summary>
+        internal static IEnumerable<Runspace> All =>
+            typeof(Runspace).GetProperty("RunspaceList", BindingFlags.NonPublic | BindingFlags.Static)?.GetValue(null)
+                as IEnumerable<Runspace>
+            ?? [];
+
         private sealed class OpeningAttribute : ValidateArgumentsAttribute
         {
             protected override void Validate(object arguments, EngineIntrinsics engineIntrinsics)
             {
-                var all =
-                    typeof(Runspace)
-                        .GetProperty("RunspaceList", BindingFlags.NonPublic | BindingFlags.Static)
-                        ?.GetValue(null) as IEnumerable<Runspace>;
-                foreach (Runspace runspace in all ?? Enumerable.Empty<Runspace>())
+                foreach (Runspace runspace in All)
                 {
                     object mark = new();
                     if (
