@@ -50,15 +50,22 @@ static void *open_cluster(void *nothing) {
   return nothing;
 }
 
+/* A fault that never happens would fail the program. */
+static void meet_the_fault(void) {
+  expect(0, "advance 1d");
+}
+
 static void only_threads_that_call_count(void) {
-  expect(0, "fault host NODE3 crash in 1d");
+  expect(0, "fault host NODE2 crash in 1d");
   pthread_join(start(close_cluster, OpenCluster(NULL)), NULL);
   expect_failure(NEVER_COMES "10ms", false);
   pthread_join(start(open_cluster, NULL), NULL);
   expect_failure(NEVER_COMES "10ms", true);
   expect_failure("fault host NODE3 crash\nawait settled within 1s", false);
+  meet_the_fault();
   WsfcsimFree(WsfcsimOpen(NULL, NULL, NULL));
   expect_failure("fault host NODE2 crash in 1d\n" NEVER_COMES "10ms", false);
+  meet_the_fault();
 }
 
 /* With five seconds for each `await`, this would outlast the test's time limit. */
@@ -70,6 +77,7 @@ static void only_hopeless_waits_take_real_time(void) {
   expect(0, "fault host NODE3 crash in 1d");
   for (int i = 0; i < 200; i++)
     expect_failure(NEVER_COMES "1min", true);
+  meet_the_fault();
 }
 
 /* --- an agent that runs lines when NODE3 is down --- */

@@ -46,7 +46,7 @@ expect 0 '^103078166528,2147483648$' say 'Start-VM TIGHT' 'Start-VM OFF' "$free"
 unpack release-0.11.0/earlier-defaults/unknown-state
 expect 0 '^VmState +: 0 ' say 'show vm V10'
 expect 0 '^Running$' say "Set-VMDvdDrive V10 -Path \$null" 'Get-VM | Where-Object State -eq Running | Stop-VM -TurnOff' \
-  'Start-ClusterGroup V10' '(Get-VM V10).State'
+  'Start-ClusterGroup V10' '(Get-VM V10).State' 'clear gaps'
 
 # Under the rules of 0.3, a shared volume waits for a global group set.
 unpack release-0.11.0/earlier-defaults/waiting-volume

@@ -118,7 +118,8 @@ has_defaults_of_0_2() {
 }
 
 answer() {
-  has_defaults_of_0_2 || { "$wsfcsim" shell --db "$db"; return; }
+  # Exit code 1 says that a request was refused, which is one of the facts.
+  has_defaults_of_0_2 || { "$wsfcsim" shell --db "$db" || [ $? = 1 ]; return; }
   "$wsfcsim" shell --json --db "$db" | sed '$!s/$/,/; 1s/^/[/; $s/$/]/' >"$work/json"
   sqlite3 -init /dev/null -newline '' :memory: \
     "SELECT value ->> 'output' FROM json_each(CAST(readfile('$work/json') AS TEXT))"

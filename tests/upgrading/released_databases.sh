@@ -99,7 +99,7 @@ check_0_6_0() {
 
   # The release stored no causes, but a later failure gets one.
   unpack staged-failures
-  expect 0 '' say 'Move-ClusterVirtualMachineRole APP -Node N3'
+  expect 1 '' say 'Move-ClusterVirtualMachineRole APP -Node N3'
   expect 0 '^NULL$' sqlite3 t.db "SELECT quote(cause) FROM v_migration WHERE vm = 'APP' AND attempt = 1"
   expect 0 '^0x80070569$' sqlite3 t.db "SELECT error_code FROM v_migration WHERE vm = 'APP' AND attempt > 1"
   unpack updating
@@ -111,10 +111,10 @@ check_0_6_0() {
   failures="(Get-WinEvent -ComputerName N1 -FilterHashtable @{LogName='System';Id=21502}).Message"
   expect 0 "APP' failed at migration source.*0x80070569" say "$failures"
   expect 0 "WEB' failed at migration destination.*0x0000139F" say "$failures"
-  expect 0 'source.*0x80070569' say 'Move-ClusterVirtualMachineRole APP -Node N3'
-  expect 0 'destination.*0x0000139F' say 'Move-ClusterVirtualMachineRole WEB -Node N2'
+  expect 1 'source.*0x80070569' say 'Move-ClusterVirtualMachineRole APP -Node N3'
+  expect 1 'destination.*0x0000139F' say 'Move-ClusterVirtualMachineRole WEB -Node N2'
   expect 0 '^WEB +N2 +Online' say 'advance 1h' 'Move-ClusterVirtualMachineRole WEB -Node N2'
-  expect 0 'source.*0x8007000E' say 'advance 1h' 'Move-ClusterVirtualMachineRole WEB -Node N3'
+  expect 1 'source.*0x8007000E' say 'advance 1h' 'Move-ClusterVirtualMachineRole WEB -Node N3'
   unpack ended-drain
   expect 0 '^WEB +N1 +Online' say 'advance 1d' Get-ClusterGroup
 
@@ -136,7 +136,7 @@ check_0_6_0() {
 
   # RESTARTED was once turned on outside the range of its MAC address, and MOVED is now on a host with another range.
   unpack migration-networks
-  expect 0 'a renewed dynamic MAC address' say 'Get-VMNetworkAdapter -VMName RESTARTED' 'show gaps'
+  expect 1 'a renewed dynamic MAC address' say 'Get-VMNetworkAdapter -VMName RESTARTED' 'show gaps'
   expect 0 '^No gaps' say 'Get-VMNetworkAdapter -VMName MOVED' 'show gaps'
   expect 0 'a renewed dynamic MAC address' \
     say 'Stop-VM MOVED -TurnOff' 'Start-VM MOVED' 'Get-VMNetworkAdapter -VMName MOVED' 'show gaps'
@@ -152,7 +152,7 @@ check_0_7_0() {
   expect 0 '^Pending,Pending,Pending$' say 'advance 500ms' "$states"
   expect 0 '^0,0,Queued$' say "$bits"
   expect 0 '^N2,N2,N2$' say 'advance 1min' "(Get-ClusterGroup A,B,C).OwnerNode.Name -join ','"
-  expect 0 'ERROR_CLUSTER_RESOURCE_LOCKED_STATUS' say 'Move-VM D -DestinationHost N2'
+  expect 1 'ERROR_CLUSTER_RESOURCE_LOCKED_STATUS' say 'Move-VM D -DestinationHost N2'
   unpack held-disk
   expect 0 '^Failed$' say 'Start-ClusterGroup WEB -Wait 0' 'advance 1min' '(Get-ClusterGroup WEB).State'
 
@@ -171,7 +171,7 @@ check_0_8_0() {
   # Without their lists, the calls would have saved both VMs.
   unpack offline-lists
   expect 0 '^Running,Off$' say "(Get-VM A,B).State -join ','"
-  expect 0 '^Off,Off$' say 'advance 1min' "(Get-VM A,B).State -join ','"
+  expect 0 '^Off,Off$' say 'advance 1min' "(Get-VM A,B).State -join ','" 'clear gaps'
   expect 0 '^True$' say '(Get-ClusterResource Alone).SeparateMonitor'
 
   # The release wrote these databases, but refused to open them.
@@ -189,7 +189,7 @@ check_0_9_0() {
   expect 0 '^Available Storage$' say '(Get-ClusterResource "Cluster Disk 1").OwnerGroup.Name'
   expect 0 '' say 'fault vm WEB crash' 'advance 1h' 'check vm WEB LastMigration "N1 to N2"'
   owners='ClusterOwnerNode -Resource "Virtual Machine WEB"'
-  expect 0 ' \{N2\}$' say "Set-$owners -Owners N2" "Set-$owners -Owners N1" "Get-$owners"
+  expect 1 ' \{N2\}$' say "Set-$owners -Owners N2" "Set-$owners -Owners N1" "Get-$owners"
   expect 0 '^APP +N2 +Online' say 'Add-ClusterGenericServiceRole -Name APP -ServiceName Billing -Storage "Cluster Disk 2"'
   expect 1 'WEB will be down for at least 600' say 'fault host N2 crash' 'check downtime WEB below 10min'
 }
