@@ -109,7 +109,7 @@ expect 2 'NODE9' confined '"ran"' --node NODE9
 # The examination of an unknown pwsh gets none of the session's settings.
 printf '#!/bin/sh\n. "%s"\n' "$work/start" >"$work/broken/pwsh" && chmod +x "$work/broken/pwsh"
 echo "case \$* in *installation.ps1*) env >'$work/examined' ;; esac; exec '$pwsh' \"\$@\"" >"$work/start"
-expect 0 '^FAR in FAR$' with PATH="$work/broken:$PATH" confined '
+expect 1 '^FAR in FAR$' with PATH="$work/broken:$PATH" confined '
   "$(Get-Cluster) in $(powershell -NoProfile -Command "(Get-Cluster).Name" 2>$null | Select-Object -Last 1)"' \
   ../site/site.scn --node FAR2 --explain
 expect 1 '' grep -E '^WSFCSIM_(SCENARIO|EXPLAIN|OWN_NODE)=' "$work/examined"

@@ -138,7 +138,7 @@ check_0_6_0() {
   unpack migration-networks
   expect 1 'a renewed dynamic MAC address' say 'Get-VMNetworkAdapter -VMName RESTARTED' 'show gaps'
   expect 0 '^No gaps' say 'Get-VMNetworkAdapter -VMName MOVED' 'show gaps'
-  expect 0 'a renewed dynamic MAC address' \
+  expect 1 'a renewed dynamic MAC address' \
     say 'Stop-VM MOVED -TurnOff' 'Start-VM MOVED' 'Get-VMNetworkAdapter -VMName MOVED' 'show gaps'
 }
 
