@@ -352,7 +352,7 @@ set(slow_tests
   # They compile programs, or are linters.
   install symbols replaced_functions wide_refusals manual_c_tutorial manual_migration_csharp format lint
   # They have many cases.
-  safe_runs conformance_kit restore_files shared_cluster small_world_test random_sessions generator_test write_back_test formats
+  safe_runs conformance_kit restore_files shared_cluster random_colleague small_world_test random_sessions generator_test write_back_test formats
   fault_matrix allocation_sweep storage_sweep refusal_sweep commit_sweep migration_outcome every_subcommand known_calls
   generated_fault_studies several_objects agent_shapes planner_routes shown_databases conversion
   drain_orders many_objects separate_worlds gaps_of_programs reasons_of_programs downtime_histories

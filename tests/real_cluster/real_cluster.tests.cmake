@@ -8,6 +8,11 @@ foreach(name safe_runs conformance_kit restore_files other_clusters shared_clust
   set_tests_properties(${name} PROPERTIES LABELS "program" TIMEOUT 900)
 endforeach()
 
+add_test(NAME random_colleague
+  COMMAND sh -c [[command -v python3 >/dev/null || { echo 'there is no python3'; exit 77; }; exec python3 -B "$@"]] sh
+    ${CMAKE_CURRENT_LIST_DIR}/random_colleague.py ${PROJECT_BINARY_DIR})
+set_tests_properties(random_colleague PROPERTIES LABELS "program" TIMEOUT 900 SKIP_RETURN_CODE 77)
+
 add_executable(restore_file_fuzz_replay fuzz/restore_file_fuzz.c fuzz/replay.c)
 target_link_libraries(restore_file_fuzz_replay PRIVATE wsfcsim-scenario)
 file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/corpus/restore_file_fuzz/*)

@@ -43,6 +43,7 @@ views() {
   sqlite3 cluster.db 'SELECT name, owner, VmStateName FROM v_vm' 'SELECT name, owner, StateName FROM v_group ORDER BY 1' \
     'SELECT name, OwnerGroup, StateName, PersistentState FROM v_resource ORDER BY 1' 'SELECT StateName, QuorumResource FROM v_quorum' \
     'SELECT name, Weight FROM v_vote' 'SELECT name, StateName FROM v_node' 'SELECT name FROM group_set WHERE NOT deleted' \
+    'SELECT name, FailoverPeriod FROM v_group ORDER BY 1' \
     "SELECT DISTINCT vm, cause FROM v_outage WHERE cause != 'blackout' AND vm != '${1-}' ORDER BY 1, 2"
 }
 
@@ -108,11 +109,12 @@ Remove-ClusterGroup Batch -Force
 Set-ClusterQuorum -FileShareWitness \\files\new
 (Get-ClusterGroup WEB).Name = "Shop"
 Move-ClusterGroup Batch -Node HV2
+(Get-ClusterGroup WEB).FailoverPeriod = 2
 END
 while read -r act; do
   while IFS=: read -r stopped line; do
-    # These are the exceptions of docs/fidelity/real-cluster.md, "Restoring".
-    case $act:$line in Move*:*Drain* | Move*:*"$volume"* | Stop*:*-Force* | *Shop*:*Drain*) continue ;; esac
+    # The run has moved or stopped these roles too (docs/fidelity/real-cluster.md, "Restoring").
+    case $act:$line in Move*:*Drain* | Move*:*-Force* | Stop*:*-Force*) continue ;; esac
     fresh "$act" && views "$stopped" >alone.txt
     fresh && send "$line"
     expect 0 '^Other changes during' beside "$act"
@@ -130,6 +132,27 @@ fresh && echo 'Suspend-ClusterNode HV2 | Out-Null' >>mine.scn
 expect 137 '' with AFTER=PauseClusterNode -- beside "$act" --restore-file mine
 expect 0 '^Other changes' "$wsfcsim" restore mine --library "$library" --allow-destructive PROD --force
 looks_like alone.txt 'after a kill'
+
+# The run may or may not have moved a role: it stays, until --force says that it was the run.
+for cause in ":Suspend-ClusterResource $volume -Force;Resume-ClusterResource $volume:Move-ClusterGroup Batch -Node HV2" \
+  'Suspend-ClusterNode HV1 -Drain -Wait:Resume-ClusterNode HV1 -Failback Immediate:advance 1s'; do
+  earlier=${cause%%:*} line=${cause#*:}
+  fresh "$earlier" && views DB >alone.txt && send "${line%:*}"
+  expect 3 "^  group 'Batch': owner .*somebody else may have caused this" beside "${line##*:}"
+  expect 3 '^NOT RESTORED without --force' "$wsfcsim" restore state/restore/PROD-1.restore --library "$library" --allow-changes
+  expect 0 'All of this was restored' "$wsfcsim" restore state/restore/PROD-1.restore --library "$library" --allow-changes --force
+  looks_like alone.txt "after '$line' and --force" DB
+done
+
+# A role that an affinity rule has taken along returns. A disabled rule takes none along.
+rule=$(printf '%s\n' 'New-ClusterAffinityRule -Name Both -RuleType SameNode' 'Add-ClusterGroupToAffinityRule -Name Both -Groups WEB,DB')
+fresh "$rule" && send "$live"
+expect 0 '^Other changes during' beside 'Move-ClusterVirtualMachineRole DB -Node HV2'
+expect 0 '^DB\|HV2\|Enabled$' views
+fresh "$rule" 'Set-ClusterAffinityRule -Name Both -Enabled 1' && views >alone.txt
+expect 0 "^  group 'DB': owner HV1 -> HV2$" run
+also 'All of this was restored'
+looks_like alone.txt 'with an affinity rule'
 
 # --- a failed read harms no VM, and "restored" is true ---
 fail_calls "$live" MoveClusterGroupEx ''

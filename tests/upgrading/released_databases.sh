@@ -255,5 +255,14 @@ expect 0 'All of this was restored' env WSFCSIM_DB=t.db WSFCSIM_CLOCK=virtual \
   "$wsfcsim" restore LAB.restore --library "$build/libclusapi.so" --allow-changes
 expect 0 '^2000$' say '(Get-ClusterGroup APP).Priority'
 
+# Such a file does not name the roles of a drain.
+if [ -d "$old/drain" ]; then
+  unpack cluster drain
+  gzip -dc "$old/drain/LAB.restore.gz" >LAB.restore
+  expect 0 'All of this was restored' env WSFCSIM_DB=t.db WSFCSIM_CLOCK=virtual \
+    "$wsfcsim" restore LAB.restore --library "$build/libclusapi.so" --allow-changes
+  expect 0 '^A,A$' say "(Get-ClusterGroup web,db).OwnerNode.Name -join ','"
+fi
+
 echo "$bad failed"
 [ "$bad" = 0 ]

@@ -23,6 +23,7 @@ struct target {
   bool moves;
   char destination[NAME_BYTES_MAX];
   enum journal_power power; /* if the call can do more than those members say */
+  uint32_t settings;        /* those that it can change, apart from the properties that it names */
 };
 
 /* --- permission and journal --- */
@@ -69,6 +70,13 @@ static enum journal_power power_of(const struct target *target, const char *dest
                                                                     : POWER_SETTINGS;
 }
 
+/* The lists that contain the name of a group, a set or a resource. */
+#define SETTINGS_OF_A_NAME                                                                         \
+  (SETTING_FACT(FACT_NAME) | SETTING_FACT(FACT_MEMBERS) | SETTING_FACT(FACT_DEPENDENCY))
+
+/* What a call to a resource can change of the other resources in its group. */
+#define SETTINGS_OF_A_ROLE (SETTING_FACT(FACT_GROUP) | SETTING_FACT(FACT_DEPENDENCY))
+
 /* The run's own objects need no intents: they are deleted in any state. */
 static void add_intents(const struct target *target, struct journal_entry *entry,
                         enum journal_power power) {
@@ -77,10 +85,15 @@ static void add_intents(const struct target *target, struct journal_entry *entry
       target->kind == CONTROL_OBJECT_RESOURCE
           ? journal_find(guard->journal, CONTROL_OBJECT_GROUP, target->group)
           : entry;
-  if (!entry->created)
+  uint32_t settings = target->settings | (target->new_name != NULL ? SETTINGS_OF_A_NAME : 0);
+  if (!entry->created) {
     journal_raise_power(entry, power);
-  if (role != NULL && !role->created)
+    journal_add_settings(entry, settings);
+  }
+  if (role != NULL && !role->created) {
     journal_raise_power(role, power < POWER_STATES ? power : POWER_STATES);
+    journal_add_settings(role, settings & SETTINGS_OF_A_ROLE);
+  }
   if (target->exists != NULL && !entry->created)
     journal_intend(entry, INTENT_EXISTS, target->exists);
   if (target->new_name != NULL && !entry->created) {
@@ -234,13 +247,24 @@ static struct target to_node(struct target target, HNODE node) {
 
 static struct target to_exist(struct target target, bool exists) {
   target.exists = exists ? "yes" : "no";
+  target.settings = SETTINGS_ALL;
+  return target;
+}
+
+static struct target to_set(struct target target, enum object_fact fact) {
+  target.settings |= SETTING_FACT(fact);
+  return target;
+}
+
+static struct target to_set_all(struct target target) {
+  target.settings = SETTINGS_ALL;
   return target;
 }
 
 /* The cluster moves the members of an affinity rule to obey it. */
 static struct target to_obey_rule(struct target target) {
   target.power = POWER_MOVES;
-  return target;
+  return to_set(target, FACT_MEMBERS);
 }
 
 /* --- other clusters --- */
@@ -282,6 +306,39 @@ static DWORD before_MOVES_OTHERS(const struct target *target, const char *destru
   DWORD status = enter(target, destructive);
   guard->journal->moves_others = guard->journal->moves_others || status == WIN32_SUCCESS;
   return save(status);
+}
+
+/* Records a role that the cluster will move because it is on the node. If somebody else has brought
+ * it there, its earlier owner is not the run's to restore. */
+static DWORD enter_role_of_node(const struct snapshot_object *group, HCLUSTER cluster,
+                                const char *node) {
+  const struct journal_entry *entry =
+      journal_find_original(guard->journal, group->kind, group->name);
+  struct target target = {.kind = group->kind, .power = POWER_MOVES};
+  struct role role;
+  memcpy(target.name, entry != NULL ? entry->name : group->name, sizeof target.name);
+  target.moves = snapshot_fact_has(group, FACT_OWNER, node);
+  bool is_read =
+      cluster != NULL && reader_group(guard->access, cluster, target.name, &role) == WIN32_SUCCESS;
+  bool is_there = is_read ? object_name_equal(role.owner, node) : target.moves;
+  if (!is_there || (entry != NULL && entry->deleted))
+    return WIN32_SUCCESS;
+  DWORD status = enter(&target, NULL);
+  if (status == WIN32_SUCCESS && !target.moves)
+    journal_intend(journal_find(guard->journal, target.kind, target.name), INTENT_AWAY, "yes");
+  return status;
+}
+
+static DWORD before_EMPTIES_NODE(const struct target *target, const char *destructive) {
+  DWORD status = enter(target, destructive);
+  uint32_t failure = WIN32_SUCCESS;
+  HCLUSTER cluster = status == WIN32_SUCCESS ? reader_open(guard->access, &failure) : NULL;
+  for (size_t i = 0; status == WIN32_SUCCESS && i < guard->before->count; i++)
+    if (guard->before->objects[i].kind == CONTROL_OBJECT_GROUP)
+      status = enter_role_of_node(&guard->before->objects[i], cluster, target->name);
+  if (cluster != NULL)
+    (void)guard->api->CloseCluster(cluster);
+  return status != WIN32_SUCCESS ? status : before_MOVES_OTHERS(target, destructive);
 }
 
 /* A node that is resumed starts the roles that wait for it, and moves no others. */
@@ -367,6 +424,12 @@ static DWORD before_control(struct target *target, DWORD code, const void *in, D
       object_name_from_utf16le(in, size, target->destination, sizeof target->destination);
   if (code == CLUSCTL_RESOURCE_SET_MAINTENANCE_MODE || code == CLUSCTL_RESOURCE_VM_CONFIG_UPDATE)
     target->power = POWER_STATES; /* the second starts the disks that it adds to the role */
+  /* What another code does is up to the object's DLL, which keeps its data in private properties.
+   */
+  if (!sets && code != CLUSCTL_RESOURCE_VM_START_MIGRATION &&
+      code != CLUSCTL_RESOURCE_VM_CANCEL_MIGRATION &&
+      code != CLUSCTL_RESOURCE_VM_SET_NEXT_OFFLINE_ACTION)
+    target->settings = SETTINGS_ALL & ~SETTING_COMMON_PROPERTIES;
   DWORD status = enter(target, sets ? destructive_list(target, in, size) : destructive_code(code));
   if (status == WIN32_SUCCESS && sets)
     intend_properties(target, operation == CONTROL_SET_PRIVATE_PROPERTIES, in, size);
@@ -397,9 +460,9 @@ static DWORD after_control(const struct target *target, DWORD code, DWORD status
     DWORD status = before_##effect(&target, destructive);                                          \
     return status != WIN32_SUCCESS ? status : answered(guard->api->function arguments);            \
   }
-#define JOINS(function, parameters, arguments, object, second)                                     \
+#define JOINS(function, parameters, arguments, fact, object, second)                               \
   static DWORD WINAPI guarded_##function parameters {                                              \
-    struct target target = object, other = second;                                                 \
+    struct target target = to_set(object, fact), other = to_set(second, fact);                     \
     DWORD status = enter(&other, NULL);                                                            \
     status = status != WIN32_SUCCESS ? status : change(&target, NULL);                             \
     return status != WIN32_SUCCESS ? status : answered(guard->api->function arguments);            \
@@ -453,7 +516,7 @@ static DWORD after_control(const struct target *target, DWORD code, DWORD status
 /* --- functions with rules of their own --- */
 
 static DWORD WINAPI guarded_SetClusterName(HCLUSTER cluster, LPCWSTR name) {
-  struct target target = the_cluster();
+  struct target target = to_set_all(the_cluster());
   target.new_name = name;
   DWORD status = change(&target, DESTRUCTIVE_RENAMING);
   if (status == WIN32_SUCCESS)
@@ -489,7 +552,7 @@ static DWORD WINAPI guarded_DestroyClusterGroup(HGROUP group) {
 
 /* The cluster moves the disk into a new group of its own, which is then the run's too. */
 static DWORD WINAPI guarded_AddResourceToClusterSharedVolumes(HRESOURCE resource) {
-  struct target target = of_resource(resource);
+  struct target target = to_set_all(of_resource(resource));
   DWORD status = change(&target, NULL);
   if (status != WIN32_SUCCESS)
     return status;
@@ -504,7 +567,7 @@ static DWORD WINAPI guarded_AddResourceToClusterSharedVolumes(HRESOURCE resource
 
 /* Undoing the run's own AddResourceToClusterSharedVolumes deletes nothing of the owner's. */
 static DWORD WINAPI guarded_RemoveResourceFromClusterSharedVolumes(HRESOURCE resource) {
-  struct target target = of_resource(resource);
+  struct target target = to_set_all(of_resource(resource));
   const struct snapshot_object *before = snapshot_find(guard->before, target.kind, target.name);
   bool existed = before != NULL && !snapshot_fact_has(before, FACT_SHARED_VOLUME, "no");
   DWORD status = change(&target, existed ? DESTRUCTIVE_DELETION : NULL);

@@ -98,15 +98,45 @@ void journal_raise_power(struct journal_entry *entry, enum journal_power power) 
     journal_intend(entry, INTENT_POWER, (const char[]){(char)('0' + power), '\0'});
 }
 
+/* An entry with this intent has another one for each setting that the run can have changed. */
+#define INTENT_SETTINGS "settings"
+
+static const char *const setting_aspects[] = {
+#define FACT(id, label, form) "sets-" #id,
+#include "sim/scenario/real_cluster/object_facts.def"
+#undef FACT
+    "sets-private", "sets-common"};
+
+void journal_add_settings(struct journal_entry *entry, uint32_t settings) {
+  if (!journal_has_intent(entry, INTENT_SETTINGS))
+    journal_intend(entry, INTENT_SETTINGS, "listed");
+  for (size_t i = 0; i < sizeof setting_aspects / sizeof setting_aspects[0]; i++)
+    if ((settings & SETTING_FACT(i)) != 0 && !journal_has_intent(entry, setting_aspects[i]))
+      journal_intend(entry, setting_aspects[i], "yes");
+}
+
+/* The run's own objects have no intents, and restore files of up to 0.12.0 lack these. */
+bool journal_may_set(const struct journal_entry *entry, uint32_t settings) {
+  for (size_t i = 0; i < sizeof setting_aspects / sizeof setting_aspects[0]; i++)
+    if ((settings & SETTING_FACT(i)) != 0 && journal_has_intent(entry, setting_aspects[i]))
+      return true;
+  return entry != NULL && !journal_has_intent(entry, INTENT_SETTINGS);
+}
+
 /* Digests stand for the name and the value, which can be long or secret. */
 struct property_intent {
   char aspect[32], value[24];
 };
 
-static struct property_intent property_intent(bool is_private, const struct property_item *item) {
-  struct property_intent intent;
+static struct property_intent property_aspect(bool is_private, const char *property) {
+  struct property_intent intent = {0};
   snprintf(intent.aspect, sizeof intent.aspect, "%s-%08x", is_private ? "private" : "common",
-           (unsigned)object_name_hash(item->name));
+           (unsigned)object_name_hash(property));
+  return intent;
+}
+
+static struct property_intent property_intent(bool is_private, const struct property_item *item) {
+  struct property_intent intent = property_aspect(is_private, item->name);
   snprintf(intent.value, sizeof intent.value, "%016llx",
            (unsigned long long)digest_bytes(DIGEST_START, item->data, item->size));
   return intent;
@@ -122,6 +152,12 @@ bool journal_intends_property(const struct journal_entry *entry, bool is_private
                               const struct property_item *item) {
   struct property_intent intent = property_intent(is_private, item);
   return journal_intends(entry, intent.aspect, intent.value);
+}
+
+bool journal_names_property(const struct journal_entry *entry, bool is_private,
+                            const char *property) {
+  struct property_intent intent = property_aspect(is_private, property);
+  return journal_has_intent(entry, intent.aspect);
 }
 
 void journal_free(struct change_journal *journal) {

@@ -5,6 +5,7 @@
 #include "model/properties/property_list.h"
 #include "model/state/cluster.h"
 #include "model/state/object_name.h"
+#include "sim/scenario/real_cluster/cluster_snapshot.h"
 #include "sim/text/string_list.h"
 
 struct journal_entry {
@@ -23,6 +24,7 @@ struct journal_entry {
 #define INTENT_NAME   "name"
 #define INTENT_OWNER  "owner" /* "" if the cluster chooses the node */
 #define INTENT_STATE  "state"
+#define INTENT_AWAY   "away" /* a drain has found the role away from its earlier owner */
 
 /* The most that the run's calls can have done to an object. Each includes those before it. */
 enum journal_power {
@@ -37,7 +39,8 @@ struct change_journal {
   struct journal_entry *entries;
   size_t count;
   bool accepted;              /* the cluster has accepted a change, even if a later one undid it */
-  bool moves_others;          /* a change such as a drain may have moved or stopped any role */
+  bool moves_others;          /* a change such as a drain may have moved or stopped other roles */
+  bool moves_all;             /* the journal does not say which; from a file of up to 0.12.0 */
   struct string_list lasting; /* requests whose effect cannot be read or undone */
 };
 
@@ -68,6 +71,21 @@ bool journal_has_intent(const struct journal_entry *entry, const char *aspect);
 bool journal_intends(const struct journal_entry *entry, const char *aspect, const char *value);
 bool journal_intends_property(const struct journal_entry *entry, bool is_private,
                               const struct property_item *item);
+
+/* Whether the run has written this property, with whatever value. */
+bool journal_names_property(const struct journal_entry *entry, bool is_private,
+                            const char *property);
+
+/* A set of an object's settings: its facts, and the properties that a call does not name. */
+#define SETTING_FACT(fact)         (UINT32_C(1) << (fact))
+#define SETTING_PRIVATE_PROPERTIES SETTING_FACT(FACT_COUNT)
+#define SETTING_COMMON_PROPERTIES  SETTING_FACT(FACT_COUNT + 1)
+#define SETTINGS_ALL               (SETTING_FACT(FACT_COUNT + 2) - 1)
+
+void journal_add_settings(struct journal_entry *entry, uint32_t settings);
+
+/* Whether the run's calls can have changed one of these settings. `entry` may be NULL. */
+bool journal_may_set(const struct journal_entry *entry, uint32_t settings);
 
 /* Raises the entry's power to at least `power`. */
 void journal_raise_power(struct journal_entry *entry, enum journal_power power);

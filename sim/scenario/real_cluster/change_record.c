@@ -154,7 +154,8 @@ static void await_rest(struct change_record *record, HCLUSTER cluster, bool rest
     text_clear(&record->access->unread);
     preemption_watch_look(&record->watch);
     if (restore)
-      cluster_rest_of_journal(record->access, cluster, &record->journal);
+      cluster_rest_of_journal(record->access, cluster, &record->journal,
+                              cluster_changes_may_move_others(&record->before, &record->journal));
   } while (record->access->unread.used > 0 && ++tries < UNREAD_TRIES);
 }
 
@@ -287,12 +288,25 @@ static void end_next_offline_actions(struct change_record *record, const struct 
   }
 }
 
+static void add_disputed(const struct cluster_changes *changes, struct text *list) {
+  for (size_t i = 0; i < changes->count; i++) {
+    if (!changes->items[i].disputed)
+      continue;
+    text_add(list, "  ");
+    cluster_change_describe(&changes->items[i], list);
+    text_add(list, " (the run or somebody else may have caused this)\n");
+  }
+}
+
 static void end_visible_changes(struct change_record *record, struct look *look, bool restore,
                                 struct change_lists *lists) {
   list_changes(&look->changes, LISTED_OF_RUN, NULL, &lists->made);
   if (restore)
     restore_cluster(record, look, &lists->remaining);
-  list_changes(&look->changes, LISTED_DISPUTED, NULL, &lists->disputed);
+  if (record->later != NULL)
+    list_changes(&look->changes, LISTED_DISPUTED, NULL, &lists->disputed);
+  else
+    add_disputed(&look->changes, restore ? &lists->remaining : &lists->made);
   list_changes(&look->changes, LISTED_OF_OTHERS, NULL, &lists->of_others);
   if (lists->remaining.used > 0 && look->changes.count > 0) /* so the last look has succeeded */
     restore_point_take(&record->point, &look->now);

@@ -1,6 +1,7 @@
 #include "sim/scenario/real_cluster/cluster_changes.h"
 #include "model/reports/describe.h"
 #include "sim/scenario/real_cluster/foreign_changes.h"
+#include "sim/scenario/real_cluster/run_reach.h"
 #include "sim/text/growing_array.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,13 +52,28 @@ static bool is_operated(const struct comparison *comparison, const struct snapsh
          is_touched(comparison, CONTROL_OBJECT_GROUP, snapshot_group(object));
 }
 
-/* Whether `object` lists a touched object that `other` does not. */
-static bool lists_touched(const struct comparison *comparison, const struct snapshot_object *object,
+static bool may_set(const struct comparison *comparison, enum control_object kind, const char *name,
+                    uint32_t settings) {
+  return journal_may_set(journal_find_original(comparison->journal, kind, name), settings) ||
+         journal_may_set(journal_find(comparison->journal, kind, name), settings);
+}
+
+/* Whether `object` lists an object that `other` does not, and the run can have caused that. */
+static bool lists_changed(const struct comparison *comparison, const struct snapshot_object *object,
                           const struct snapshot_object *other, enum object_fact fact,
                           enum control_object kind) {
   for (const char *item = NULL; (item = string_list_next(&object->facts[fact], item)) != NULL;)
-    if ((other == NULL || !snapshot_fact_has(other, fact, item)) &&
-        is_touched(comparison, kind, item))
+    if (!snapshot_fact_has(other, fact, item) &&
+        may_set(comparison, kind, item, SETTING_FACT(fact)))
+      return true;
+  return false;
+}
+
+static bool has_touched_member(const struct comparison *comparison,
+                               const struct snapshot_object *object) {
+  for (const char *item = NULL;
+       (item = string_list_next(&object->facts[FACT_MEMBERS], item)) != NULL;)
+    if (is_touched(comparison, CONTROL_OBJECT_GROUP, item))
       return true;
   return false;
 }
@@ -73,14 +89,15 @@ static bool is_side_effect(const struct comparison *comparison,
     return is_operated(comparison, change->before);
   case FACT_GROUP:      /* a resource takes its dependency tree along */
   case FACT_DEPENDENCY: /* it names other resources of the group */
-    return is_touched(comparison, CONTROL_OBJECT_GROUP, snapshot_group(change->before));
+    return may_set(comparison, CONTROL_OBJECT_GROUP, snapshot_group(change->before),
+                   SETTING_FACT(change->fact));
   case FACT_POSSIBLE_OWNERS:
   case FACT_PREFERRED_OWNERS:
     return comparison->changes_nodes;
   case FACT_MEMBERS:
   case FACT_PROVIDERS:
-    return lists_touched(comparison, change->before, change->now, change->fact, listed) ||
-           lists_touched(comparison, change->now, change->before, change->fact, listed);
+    return lists_changed(comparison, change->before, change->now, change->fact, listed) ||
+           lists_changed(comparison, change->now, change->before, change->fact, listed);
   default:
     return false;
   }
@@ -95,8 +112,7 @@ static void find_wide_effects(struct comparison *comparison) {
       comparison->changes_nodes = true;
   comparison->moves_others = journal->moves_others || comparison->changes_nodes;
   for (size_t i = 0; i < comparison->before->count; i++)
-    if (lists_touched(comparison, &comparison->before->objects[i], NULL, FACT_MEMBERS,
-                      CONTROL_OBJECT_GROUP))
+    if (has_touched_member(comparison, &comparison->before->objects[i]))
       comparison->moves_others = true;
 }
 
@@ -147,7 +163,6 @@ static bool lost_group_with_volume(const struct comparison *comparison,
 }
 
 static void compare_facts(struct comparison *comparison, struct cluster_change change) {
-  bool touched = change.by_run;
   change.kind = CHANGE_FACT;
   for (int fact = 0; fact < FACT_COUNT; fact++) {
     change.fact = (enum object_fact)fact;
@@ -155,7 +170,8 @@ static void compare_facts(struct comparison *comparison, struct cluster_change c
         is_same_fact(change.before, change.now, change.fact) ||
         (fact == FACT_GROUP && lost_group_with_volume(comparison, change.before)))
       continue;
-    change.by_run = touched || is_side_effect(comparison, &change);
+    change.by_run =
+        run_reaches_setting(comparison->journal, &change) || is_side_effect(comparison, &change);
     add(comparison, &change);
   }
 }
@@ -219,7 +235,6 @@ static void compare_list(struct comparison *comparison, struct cluster_change ch
   const struct object_answer *list = &walked->properties[change.is_private];
   struct property_cursor cursor = {0};
   struct property_item item, other;
-  bool touched = change.by_run;
   (void)property_cursor_begin(list->bytes, list->size, &cursor);
   while (cursor.left > 0 && property_cursor_next(&cursor, &item) == WIN32_SUCCESS) {
     bool in_both =
@@ -227,8 +242,8 @@ static void compare_list(struct comparison *comparison, struct cluster_change ch
     if (is_among(item.name, of_the_service) || (in_both && (added || is_same_value(&item, &other))))
       continue;
     memcpy(change.property, item.name, sizeof change.property);
-    change.by_run =
-        touched || (is_among(item.name, of_operations) && is_operated(comparison, change.before));
+    change.by_run = run_reaches_setting(comparison->journal, &change) ||
+                    (is_among(item.name, of_operations) && is_operated(comparison, change.before));
     add(comparison, &change);
   }
 }

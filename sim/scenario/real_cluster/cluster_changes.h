@@ -20,7 +20,7 @@ struct cluster_change {
   char property[NAME_BYTES_MAX];
   bool is_private;
   bool by_run;   /* according to the journal */
-  bool disputed; /* it may be the run's or somebody else's (later_changes.h) */
+  bool disputed; /* it may be the run's or somebody else's; `by_run` is then false */
 };
 
 struct cluster_changes {

@@ -66,7 +66,7 @@ static bool await_group(struct scenario *scenario, HCLUSTER cluster, const char 
 }
 
 void cluster_rest_of_journal(struct scenario *scenario, HCLUSTER cluster,
-                             const struct change_journal *journal) {
+                             const struct change_journal *journal, bool of_all_groups) {
   for (size_t i = 0; i < journal->count; i++) {
     /* A copy, because the journal grows if a role is preempted during the wait. */
     const struct journal_entry entry = journal->entries[i];
@@ -77,6 +77,6 @@ void cluster_rest_of_journal(struct scenario *scenario, HCLUSTER cluster,
     if (entry.kind == CONTROL_OBJECT_GROUP && !entry.deleted)
       cluster_rest_of_group(scenario, cluster, entry.name);
   }
-  if (journal->moves_others)
+  if (of_all_groups)
     reader_each(scenario, cluster, CLUSTER_ENUM_GROUP, await_group, NULL);
 }

@@ -14,6 +14,6 @@ void cluster_rest_after_move(struct scenario *scenario, HCLUSTER cluster, const 
 
 /* The same for all groups and drains that the changes in the journal may concern. */
 void cluster_rest_of_journal(struct scenario *scenario, HCLUSTER cluster,
-                             const struct change_journal *journal);
+                             const struct change_journal *journal, bool of_all_groups);
 
 #endif

@@ -1,5 +1,6 @@
 #include "sim/scenario/real_cluster/foreign_changes.h"
 #include "sim/scenario/real_cluster/later_changes.h"
+#include "sim/scenario/real_cluster/run_reach.h"
 #include <string.h>
 
 struct evidence {
@@ -60,17 +61,6 @@ static bool is_in_a_set(const struct cluster_snapshot *snapshot, const char *gro
   return false;
 }
 
-/* The VMs on a volume stop when it goes offline or into maintenance mode. */
-static bool may_have_stopped_a_volume(const struct evidence *evidence) {
-  for (size_t i = 0; i < evidence->before->count; i++) {
-    const struct snapshot_object *object = &evidence->before->objects[i];
-    if (snapshot_fact_has(object, FACT_SHARED_VOLUME, "yes") &&
-        power_over(evidence, object->kind, object->name) >= POWER_STATES)
-      return true;
-  }
-  return false;
-}
-
 /* A request to start or stop changes PersistentState, and a move, a drain or a failure does not.
  * A group set can start its members. */
 static bool was_switched_by_others(const struct evidence *evidence, const char *group) {
@@ -82,26 +72,55 @@ static bool was_switched_by_others(const struct evidence *evidence, const char *
         strcmp(snapshot_group(change->before), group) == 0)
       return !is_in_a_set(evidence->before, group) &&
              (snapshot_number_is(change->now, false, change->property, 1) ||
-              !may_have_stopped_a_volume(evidence));
+              !run_may_have_stopped_a_volume(evidence->before, evidence->journal));
   }
   return false;
 }
 
-static bool is_foreign(const struct evidence *evidence, const struct cluster_change *change) {
+static bool has_moved(const struct evidence *evidence, const char *group) {
+  for (size_t i = 0; i < evidence->changes->count; i++) {
+    const struct cluster_change *change = &evidence->changes->items[i];
+    if (change->kind == CHANGE_FACT && change->fact == FACT_OWNER &&
+        strcmp(snapshot_group(change->before), group) == 0)
+      return true;
+  }
+  return false;
+}
+
+static enum run_reach reach_if(bool is_of_run) {
+  return is_of_run ? REACH_CERTAIN : REACH_NONE;
+}
+
+/* Whoever has moved a role is also responsible for its states, and for its record of the move. */
+static enum run_reach reach_of_operation(const struct evidence *evidence, const char *group,
+                                         bool is_state) {
+  enum run_reach reach =
+      run_reach_of_owner(evidence->before, evidence->now, evidence->journal, group);
+  if (has_moved(evidence, group))
+    return reach;
+  bool may_have_failed =
+      evidence->moves_others || power_over(evidence, CONTROL_OBJECT_GROUP, group) >= POWER_MOVES;
+  return reach_if(reach != REACH_NONE || (is_state && may_have_failed));
+}
+
+static enum run_reach reach_of(const struct evidence *evidence,
+                               const struct cluster_change *change) {
   const char *group = snapshot_group(change->before);
   enum journal_power over_group = power_over(evidence, CONTROL_OBJECT_GROUP, group);
   bool is_fact = change->kind == CHANGE_FACT;
   bool is_state = is_persistent_state(change) ||
                   (is_fact && (change->fact == FACT_STATE || change->fact == FACT_VM_STATE));
   if (is_destructive(evidence, change))
-    return power_over(evidence, change->before->kind, change->before->name) < POWER_DESTRUCTIVE;
+    return reach_if(power_over(evidence, change->before->kind, change->before->name) ==
+                    POWER_DESTRUCTIVE);
   if (foreign_change_is_of_renamed_group(evidence->before, evidence->now, change))
-    return over_group < POWER_DESTRUCTIVE;
+    return reach_if(over_group == POWER_DESTRUCTIVE);
   if (is_state && was_switched_by_others(evidence, group))
-    return true;
-  return over_group < POWER_MOVES && !evidence->moves_others &&
-         (is_state || (is_fact && change->fact == FACT_OWNER) ||
-          cluster_change_follows_operation(change));
+    return REACH_NONE;
+  if (is_state || (is_fact && change->fact == FACT_OWNER) ||
+      cluster_change_follows_operation(change))
+    return reach_of_operation(evidence, group, is_state);
+  return REACH_CERTAIN;
 }
 
 void foreign_changes_disown(const struct cluster_snapshot *before,
@@ -111,7 +130,10 @@ void foreign_changes_disown(const struct cluster_snapshot *before,
                                     cluster_changes_may_move_others(before, journal)};
   for (size_t i = 0; i < changes->count; i++) {
     struct cluster_change *change = &changes->items[i];
-    if (change->by_run && change->before != NULL && is_foreign(&evidence, change))
-      change->by_run = false;
+    if (!change->by_run || change->before == NULL)
+      continue;
+    enum run_reach reach = reach_of(&evidence, change);
+    change->by_run = reach == REACH_CERTAIN;
+    change->disputed = reach == REACH_POSSIBLE;
   }
 }

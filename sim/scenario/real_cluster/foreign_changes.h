@@ -8,7 +8,7 @@ void foreign_changes_follow_names(const struct cluster_snapshot *before,
                                   const struct cluster_snapshot *now,
                                   struct change_journal *journal);
 
-/* Clears `by_run` of each change that none of the run's calls can cause. */
+/* Clears `by_run` of each change that none of the run's calls can cause, or that is `disputed`. */
 void foreign_changes_disown(const struct cluster_snapshot *before,
                             const struct cluster_snapshot *now,
                             const struct change_journal *journal, struct cluster_changes *changes);

@@ -212,7 +212,10 @@ static void judge(const struct judging *judging, const struct cluster_changes *c
       const struct cluster_change *change = &changes->items[i];
       if (cluster_change_follows_operation(change) != (follows == 1))
         continue;
-      enum author author = change->by_run ? author_of(judging, changes, change) : AUTHOR_OTHERS;
+      enum author author =
+          change->by_run || change->disputed ? author_of(judging, changes, change) : AUTHOR_OTHERS;
+      if (change->disputed && author == AUTHOR_RUN)
+        author = AUTHOR_DISPUTED;
       key_of(change, key);
       if (author != AUTHOR_RUN)
         string_list_add(author == AUTHOR_OTHERS ? &later->of_others : &later->disputed, key);
@@ -236,8 +239,9 @@ struct cluster_changes later_changes_find(struct later_changes *later,
   }
   for (size_t i = 0; i < changes.count; i++) {
     struct cluster_change *change = &changes.items[i];
-    change->disputed = change->by_run && !later->force && lists(&later->disputed, change);
-    change->by_run = change->by_run && !change->disputed && !lists(&later->of_others, change);
+    bool may_be_of_run = change->by_run || change->disputed;
+    change->disputed = may_be_of_run && !later->force && lists(&later->disputed, change);
+    change->by_run = may_be_of_run && !change->disputed && !lists(&later->of_others, change);
   }
   changes.failed = changes.failed || later->of_others.items.failed || later->disputed.items.failed;
   return changes;

@@ -55,6 +55,7 @@ static void look_beside(struct preemption_watch *watch, HCLUSTER cluster, const 
       continue;
     entry->only_preempted = entry->unseen = true;
     journal_raise_power(entry, POWER_MOVES);
+    journal_add_settings(entry, 0);
     journal_intend(entry, INTENT_STATE, describe_resource_state(ClusterResourceOffline));
     (void)restore_point_save(point);
   }

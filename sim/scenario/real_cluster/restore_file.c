@@ -114,7 +114,7 @@ static bool was_created_before(const struct change_journal *journal, size_t inde
 void restore_file_add_journal(const struct change_journal *journal, struct text *text) {
   add_line(text, "section", section_names[SECTION_JOURNAL]);
   if (journal->moves_others)
-    add_line(text, "run", "moves-others");
+    add_line(text, "run", journal->moves_all ? "moves-others" : "moves-some");
   add_lines(text, "lasting", &journal->lasting);
   for (size_t i = 0; i < journal->count; i++) {
     struct journal_entry entry = journal->entries[i];
@@ -266,8 +266,10 @@ static const char *read_of_journal(struct parser *parser, const char *keyword, c
   enum control_object kind = CONTROL_OBJECT_INVALID;
   if (strcmp(keyword, "lasting") == 0)
     return keep(parser, &journal->lasting, value);
-  if (strcmp(keyword, "run") == 0 && strcmp(value, "moves-others") == 0) {
+  bool moves_all = strcmp(value, "moves-others") == 0;
+  if (strcmp(keyword, "run") == 0 && (moves_all || strcmp(value, "moves-some") == 0)) {
     journal->moves_others = true;
+    journal->moves_all = moves_all;
     return NULL;
   }
   if (strcmp(keyword, "entry") != 0)
