@@ -87,7 +87,9 @@ edited() {
 same='^vm SQL01 .* used=20.00GiB dirty-rate=300.0MiB/s'
 edited 's/Uncompressed Bytes Sent/Bytes Sent for Compression/g' 0 "$same" 'bandwidth=5.000Gbit' \
   '^migration performance=compression' 'idle-cores=16$'
-expect 0 ' 0\.[0-9] % at most' "$wsfcsim" calibrate edited.csv edited.csv
+sed 's|^"01/31/2025|"02/28/2025|' edited.csv >later.csv
+expect 0 ' 0\.[0-9] % at most' "$wsfcsim" calibrate edited.csv later.csv
+expect 0 '^# Fitted to 2 live migrations' "$wsfcsim" calibrate edited.csv edited.csv
 edited 's/" "/"0"/g' 0 "$same" 'idle-cores=0$'
 edited '8,20d' 0 "$same" 'edited.csv:8: SQL01: values are missing before this line'
 edited '10s/"0","[0-9]*"/"0"," "/' 0 "$same" 'edited.csv:10: SQL01: a counter has no value'
@@ -166,6 +168,31 @@ expect 2 '^wsfcsim: bad.csv:2: V: a blackout of 6 s' "$wsfcsim" calibrate bad.cs
 printf 'machine,started,seconds\nV,2026-01-05 10:00:00,20\nV,2026-01-05 10:00:05,25\n' >twice.csv
 expect 0 '^wsfcsim: twice.csv:3: V: overlaps the migration of the same VM in line 2' \
   "$wsfcsim" calibrate twice.csv
+
+# A migration that two files have counts once: by its time, or else by its values.
+printf '%s\n' machine,memory,seconds,started APP,16GiB,19,2026-01-05T10:00:00Z DB,32GiB,35,2026-01-05T11:00:00Z \
+  SQL,64GiB,200,2026-01-05T12:00:00Z >monday.csv
+{ cat monday.csv && echo SQL,64GiB,67,2026-01-06T12:00:00Z; } >tuesday.csv
+for day in monday tuesday; do cut -d , -f 1-3 $day.csv >untimed-$day.csv; done
+for files in 'monday.csv tuesday.csv' 'tuesday.csv monday.csv monday.csv' 'untimed-monday.csv untimed-tuesday.csv' \
+  'untimed-tuesday.csv untimed-monday.csv' 'untimed-monday.csv tuesday.csv' 'monday.csv untimed-tuesday.csv'; do
+  # shellcheck disable=SC2086 # several files
+  expect 0 '^# Fitted to 4 live migrations of 3 VMs' "$wsfcsim" calibrate $files
+  cp out found.scn
+  close "$(found 'bandwidth=')" 9.2 1 "bandwidth from $files"
+done
+printf 'machine,seconds\nV,20\nV,20\n' >two.csv
+printf 'machine,seconds\nV,20\nV,20\nV,20\n' >three.csv
+expect 0 '^# Fitted to 3 live migrations' "$wsfcsim" calibrate two.csv three.csv two.csv
+sed 's/01-0/02-0/' tuesday.csv >february.csv
+expect 0 '^# Fitted to 8 live migrations' "$wsfcsim" calibrate tuesday.csv february.csv
+# What only the repeat says is kept.
+cut -d , -f 1,3,4 tuesday.csv >no-memory.csv
+expect 0 '^vm SQL .* memory=64.00GiB' "$wsfcsim" calibrate no-memory.csv tuesday.csv
+"$wsfcsim" calibrate events.csv machines.csv 2>/dev/null | grep -v '^#' >once.scn
+"$wsfcsim" calibrate events.csv machines.csv events.csv machines.csv 2>/dev/null | grep -v '^#' >found.scn
+expect 0 '' diff once.scn found.scn
+
 printf 'machine,seconds\nV,20.5\nW,30.25\nTotal,50.75\n' >total.csv
 expect 0 '^wsfcsim: total.csv:4: Total: this is the sum of the lines above it' "$wsfcsim" calibrate total.csv
 printf 'machine,seconds\nV,14.5\n' >one.csv

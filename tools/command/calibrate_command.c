@@ -1,6 +1,7 @@
 /* wsfcsim calibrate: settings that reproduce the live migrations somebody measured. */
 #include "sim/planning/calibrate/measured_file.h"
 #include "sim/planning/calibrate/prediction.h"
+#include "sim/planning/calibrate/shared_rows.h"
 #include "sim/planning/calibrate/slow_migration.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "tools/command/common/terminal_text.h"
@@ -135,6 +136,8 @@ static int calibrate_command(const struct command_line *line) {
   for (size_t i = 0; i < line->operand_count && result == EXIT_AS_EXPECTED; i++)
     if (!measured_file_read(line->operands[i], &measurements, error, sizeof error))
       result = complain("%s", error);
+  if (result == EXIT_AS_EXPECTED && !shared_rows_drop(&measurements))
+    result = complain("calibrate: out of memory");
   if (result == EXIT_AS_EXPECTED) {
     print_notes(&measurements.notes);
     measurements_sort(&measurements);

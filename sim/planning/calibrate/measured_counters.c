@@ -73,10 +73,10 @@ static void compare_zone(struct measured_file *file) {
     all->zone_file = file->path;
     all->zone = zone;
   } else if (zone != all->zone) {
-    text_format(
-        &all->notes,
-        "%s:%zu: the time zone differs from that of %s; times are compared only within each file\n",
-        file->path, sheet->rows[sheet->head].line, all->zone_file);
+    text_format(&all->notes,
+                "%s:%zu: the time zone differs from that of %s; a migration that both have may "
+                "count twice\n",
+                file->path, sheet->rows[sheet->head].line, all->zone_file);
   }
 }
 

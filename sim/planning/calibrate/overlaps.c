@@ -37,11 +37,19 @@ static int by_vm_and_beginning(const void *left, const void *right) {
   return by_name != 0 ? by_name : (a_began > b_began) - (a_began < b_began);
 }
 
+/* Of two records of one migration, that of the counters is kept, and otherwise the shorter one. */
+static bool is_kept_before(const struct measurement *a, const struct measurement *b) {
+  if ((a->rate > 0) != (b->rate > 0))
+    return a->rate > 0;
+  int order = measurement_compare(a, b);
+  return order != 0 ? order < 0 : a < b;
+}
+
 /* If `one` repeats `other`, sets `original`, unless that is earlier in the file. */
 static void compare_pair(const struct measurement *one, const struct measurement *other,
                          const struct measurement **original) {
   if ((*original == NULL || other < *original) && measurement_meets(one, other) &&
-      measurement_compare(other, one) < 0 &&
+      is_kept_before(other, one) &&
       overlap(one, other) >= (one->ended_at - measurement_began_at(one)) / 2)
     *original = other;
 }
@@ -63,6 +71,17 @@ static void find_originals(const struct measurement *items, size_t count,
     }
 }
 
+/* Files of different kinds know different things about a migration. */
+static void take_unknown_values(struct measurement *kept, const struct measurement *repeat) {
+  kept->memory = kept->memory >= 0 ? kept->memory : repeat->memory;
+  kept->used = kept->used >= 0 ? kept->used : repeat->used;
+  kept->total = kept->total >= 0 ? kept->total : repeat->total;
+  kept->copy = kept->copy >= 0 ? kept->copy : repeat->copy;
+  kept->blackout = kept->blackout >= 0 ? kept->blackout : repeat->blackout;
+  kept->rest = kept->rest >= 0 ? kept->rest : repeat->rest;
+  kept->passes = kept->passes > 0 ? kept->passes : repeat->passes;
+}
+
 bool overlaps_drop_repeats(struct measurements *measurements, size_t from) {
   struct measurement *items = measurements->items + from;
   size_t count = measurements->count - from;
@@ -70,11 +89,17 @@ bool overlaps_drop_repeats(struct measurements *measurements, size_t from) {
   if (originals == NULL)
     return false;
   find_originals(items, count, originals + count, originals);
-  for (size_t i = 0; i < count; i++)
-    if (originals[i] != NULL)
+  for (size_t i = 0; i < count; i++) {
+    const struct measurement *kept = &items[i];
+    while (originals[kept - items] != NULL)
+      kept = originals[kept - items];
+    if (kept->file != items[i].file)
+      take_unknown_values(&items[kept - items], &items[i]);
+    else if (originals[i] != NULL)
       text_format(&measurements->notes,
                   "%s:%zu: %s: overlaps the migration of the same VM in line %zu; skipped\n",
                   items[i].file, items[i].line, items[i].machine, originals[i]->line);
+  }
   measurements->count = from;
   for (size_t i = 0; i < count; i++)
     if (originals[i] == NULL)
