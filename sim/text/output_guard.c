@@ -65,6 +65,9 @@ static bool check_file(const char *path, const struct output_kind *kind,
   if (is_database_companion(target->path))
     return output_fail(path, "it is the log or lock file of a database", error);
   enum file_use use = used_files_find(target->path);
+  if (use == FILE_USED_AS_GUESSED_SCENARIO)
+    return output_fail(path, "it was loaded with text that is not UTF-8, which would be damaged",
+                       error);
   bool is_loaded = use == FILE_USED_AS_MAIN_SCENARIO;
   if (is_loaded && kind->onto_scenario == ONTO_SCENARIO_ALWAYS)
     return true;

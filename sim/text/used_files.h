@@ -9,6 +9,7 @@ enum file_use {
   FILE_USED_AS_INPUT,
   FILE_USED_AS_MAIN_SCENARIO, /* `save` and --rewrite may replace it, unlike the files it includes
                                */
+  FILE_USED_AS_GUESSED_SCENARIO, /* a main scenario whose encoding was guessed */
   FILE_USED_AS_DATABASE
 };
 

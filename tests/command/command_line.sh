@@ -94,6 +94,15 @@ for encoding in UTF-16 WINDOWS-1252; do
 done
 expect 0 't.scn: not UTF-8, so it is read as Windows-1252' "$wsfcsim" run t.scn
 expect 0 '^Büro – € ' sh -c '{ cat t.scn && echo Get-VM; } | "$0" shell' "$wsfcsim"
+# A guess of the encoding is never stored, also not that of an included file.
+printf '# Saved by wsfcsim\n# \316\362\344\345\353\n' | cat - clean.scn >guessed.scn
+echo 'include guessed.scn' >includes.scn
+for name in guessed includes; do
+  echo Get-VM >>$name.scn && cp $name.scn kept.scn
+  expect 2 'guessed.scn: expected UTF-8.*save the file as UTF-8' "$wsfcsim" run $name.scn --rewrite
+  expect 2 'text that is not UTF-8' sh -c 'echo "save $1" | "$0" shell "$1"' "$wsfcsim" $name.scn
+  expect 0 '' cmp $name.scn kept.scn
+done
 tr '\n' '\r' <clean.scn >t.scn
 expect 0 "digest $digest" "$wsfcsim" run t.scn
 iconv -f UTF-8 -t UTF-16LE clean.scn >t.scn

@@ -271,6 +271,14 @@ bool scenario_file_take(const char *path, const char *bytes, size_t size,
          include_all(path, file, &inclusion, error, room);
 }
 
+const char *scenario_file_with_guessed_encoding(const char *path,
+                                                const struct scenario_file *file) {
+  const char *guessed = file->is_windows_1252 ? path : NULL;
+  for (size_t i = 0; guessed == NULL && i < file->included_count; i++)
+    guessed = scenario_file_with_guessed_encoding(file->included[i].path, &file->included[i]);
+  return guessed;
+}
+
 void scenario_file_free(struct scenario_file *file) {
   assert(file != NULL);
   free(file->bytes);

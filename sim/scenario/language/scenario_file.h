@@ -62,6 +62,10 @@ bool scenario_file_take(const char *path, const char *bytes, size_t size,
 char *scenario_file_beside(const char *path, const char *name);
 void scenario_file_free(struct scenario_file *file);
 
+/* Returns the path of the file, or of one that it includes, if its encoding was guessed; else NULL.
+ * Writing the scenario again would then store that guess. */
+const char *scenario_file_with_guessed_encoding(const char *path, const struct scenario_file *file);
+
 /* The file's text with these outputs instead of what was expected; outputs[i] may be NULL: as it
  * was. */
 void scenario_file_rewrite(const struct scenario_file *file, const char *const *outputs,

@@ -4,6 +4,7 @@
 #include "tools/command/common/saved_scenario.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -71,6 +72,17 @@ static int write_outputs(const char *path, const struct scenario_file *file,
             output_write(path, &scenario_output, &text, error);
   text_free(&text);
   return ok ? EXIT_AS_EXPECTED : complain("%s", error);
+}
+
+bool rewrite_is_possible(const char *path, const struct scenario_file *file, char *error,
+                         size_t room) {
+  const char *guessed = scenario_file_with_guessed_encoding(path, file);
+  if (guessed != NULL)
+    (void)snprintf(error, room,
+                   "%s: expected UTF-8, because --rewrite cannot know its code page; save the file "
+                   "as UTF-8",
+                   guessed);
+  return guessed == NULL;
 }
 
 int rewrite_scenario(const char *path, const struct scenario_file *file,

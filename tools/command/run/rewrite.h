@@ -9,4 +9,8 @@
 int rewrite_scenario(const char *path, const struct scenario_file *file,
                      struct scenario_result *result, size_t *left);
 
+/* Returns false and sets `error` if a rewrite could damage the file's text. */
+bool rewrite_is_possible(const char *path, const struct scenario_file *file, char *error,
+                         size_t room);
+
 #endif

@@ -340,7 +340,8 @@ static int run_file(struct run *run, const char *path) {
   struct scenario_file file;
   char error[ERROR_ROOM];
   uint64_t began_ns = uv_hrtime();
-  if (!scenario_file_read(path, &file, error, sizeof error)) {
+  if (!scenario_file_read(path, &file, error, sizeof error) ||
+      (run->rewrite && !rewrite_is_possible(path, &file, error, sizeof error))) {
     scenario_file_free(&file);
     run->unusable++;
     (void)keep(run, path, SCENARIO_UNUSABLE, error, 0, began_ns);

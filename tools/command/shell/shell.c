@@ -413,7 +413,10 @@ bool shell_run_file(struct shell *shell, const char *path) {
     ok = run_commands(shell, &file, path, &differences);
   shell->differences += differences;
   if (ok) {
-    (void)used_files_add(path, FILE_USED_AS_MAIN_SCENARIO); /* else it stays protected */
+    bool is_guessed = scenario_file_with_guessed_encoding(path, &file) != NULL;
+    /* If that fails, the file stays protected as an input. */
+    (void)used_files_add(path,
+                         is_guessed ? FILE_USED_AS_GUESSED_SCENARIO : FILE_USED_AS_MAIN_SCENARIO);
     shell_keep_journal(shell);
     if (shell->terminal)
       print_format(stdout, "%s: %zu commands, %zu difference%s\n", path, file.count, differences,
