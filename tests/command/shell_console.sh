@@ -22,6 +22,17 @@ shell() {
 owners='Get-ClusterGroup | ? { $_.Name -like "SQL*" } | % { "$($_.Name) on $($_.OwnerNode)" }'
 expect 0 '^SQL01 on NODE2$' shell "$owners" "$live"
 
+# --- a table has all columns that fit, and names the loss of the others ---
+columns() { echo '$h = [ordered]@{}; 1..'"$1"' | % { $h["c$_"] = $_ }; [pscustomobject]$h | Format-Table *'" ${2-}"; }
+expect 0 '^ 1  2  3 .* 14  15$' shell "$(columns 15)"
+expect 0 '^WARNING: .* its last 8 of 40 columns' shell "$(columns 40)"
+expect 0 '^c1 .* c40$' shell "$(columns 40 -Wrap)"
+expect 0 '^WARNING: .* its last 2 of 130 columns' shell "$(columns 130 -Wrap)"
+printf '%s\n' 'host A memory=8GiB' 'New-Cluster L -Node A | Out-Null' 'Get-ClusterNode | Format-Table * -Wrap' >wide.scn
+expect 1 ' DynamicWeight .* StatusInformation' "$wsfcsim" run wide.scn
+sed 's/ -Wrap//' wide.scn >cut.scn
+expect 1 '^cut.scn:3: note: the table has no room for its last' "$wsfcsim" run cut.scn
+
 # --- statements of several lines ---
 expect 0 '^sum 6$' shell '$sum = 0
 foreach ($n in 1..3) {

@@ -73,7 +73,8 @@ void object_list_add(struct object_list *list, const struct table *table,
 void object_list_add_rows(struct object_list *list, const struct table *table) {
   list->failed = list->failed || table->failed;
   for (size_t row = 0; row < table->row_count && !list->failed; row++) {
-    struct member members[TABLE_COLUMNS_MAX + 1] = {{.name = NULL}};
+    struct member members[TABLE_COLUMNS_MAX + 1];
+    members[table->column_count] = (struct member){.name = NULL};
     for (size_t i = 0; i < table->column_count; i++)
       members[i] = member_text(table->columns[i].label, table->rows[row][i]);
     object_list_add(list, table, members);

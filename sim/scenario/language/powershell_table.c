@@ -10,23 +10,25 @@
 void table_add_row(struct table *table, const char *const *cells) {
   assert(table->column_count <= TABLE_COLUMNS_MAX);
   void *grown = array_with_one_more(table->rows, table->row_count, sizeof *table->rows);
-  if (grown == NULL) {
+  char **row = grown != NULL ? malloc((table->column_count + 1) * sizeof *row) : NULL;
+  if (grown != NULL)
+    table->rows = grown;
+  if (row == NULL) {
     table->failed = true;
     return;
   }
-  table->rows = grown;
   for (size_t i = 0; i < table->column_count; i++) {
     char *cell = text_duplicate(cells[i] == NULL ? "" : cells[i]);
     table->failed = table->failed || cell == NULL;
-    table->rows[table->row_count][i] = cell;
+    row[i] = cell;
   }
-  table->row_count++;
+  table->rows[table->row_count++] = row;
 }
 
 void table_add_members(struct table *table, const struct member *members) {
   struct text printed = {0};
-  size_t offsets[TABLE_COLUMNS_MAX] = {0};
-  const char *cells[TABLE_COLUMNS_MAX] = {NULL};
+  size_t offsets[TABLE_COLUMNS_MAX];
+  const char *cells[TABLE_COLUMNS_MAX];
   for (size_t i = 0; i < table->column_count; i++) {
     const struct member *member = members;
     while (member->name != NULL && strcmp(member->label, table->columns[i].label) != 0)
@@ -36,8 +38,8 @@ void table_add_members(struct table *table, const struct member *members) {
     member_print(member, &printed);
     text_add_n(&printed, "", 1);
   }
-  for (size_t i = 0; i < table->column_count && !printed.failed; i++)
-    cells[i] = printed.bytes + offsets[i];
+  for (size_t i = 0; i < table->column_count; i++)
+    cells[i] = printed.failed ? NULL : printed.bytes + offsets[i];
   table_add_row(table, cells);
   table->failed = table->failed || printed.failed;
   text_free(&printed);
@@ -118,10 +120,21 @@ static void print_rows(const struct table *table, struct text *text) {
   }
 }
 
+void table_tell_missing_columns(const struct table *table, size_t wanted, struct text *text) {
+  size_t widths[TABLE_COLUMNS_MAX];
+  size_t missing = table->row_count > 0 && !table->failed ? wanted - fit(table, widths) : 0;
+  if (missing > 0)
+    text_format(text,
+                "the table has no room for its last %zu of %zu columns; Format-List shows all",
+                missing, wanted);
+}
+
 void table_free(struct table *table) {
-  for (size_t row = 0; row < table->row_count; row++)
+  for (size_t row = 0; row < table->row_count; row++) {
     for (size_t i = 0; i < table->column_count; i++)
       free(table->rows[row][i]);
+    free(table->rows[row]);
+  }
   free(table->rows);
   *table = (struct table){0};
 }

@@ -5,7 +5,7 @@
  * from content, one blank between columns, the last visible column shrinks). */
 #include "sim/scenario/language/member.h"
 
-enum { TABLE_COLUMNS_MAX = 13, TABLE_WIDTH = 119 }; /* a line never touches the last column */
+enum { TABLE_COLUMNS_MAX = 128, TABLE_WIDTH = 119 }; /* a line never touches the last column */
 
 struct table_column {
   const char *label;
@@ -16,7 +16,7 @@ struct table {
   size_t column_count, row_count;
   size_t unprinted; /* how many of the last columns are only members of objects */
   struct table_column columns[TABLE_COLUMNS_MAX];
-  char *(*rows)[TABLE_COLUMNS_MAX];
+  char ***rows;
   bool returned; /* the rows are already among the values of the typed answer */
   bool uncut;    /* lines may be longer than TABLE_WIDTH */
   bool failed;
@@ -33,6 +33,9 @@ void table_append(struct table *table, struct table *from);
 
 /* Adds each row as a JSON object whose members are the columns; commas between them. */
 void table_add_objects(const struct table *table, struct text *text);
+
+/* Adds a sentence if fewer than the `wanted` columns will be printed. */
+void table_tell_missing_columns(const struct table *table, size_t wanted, struct text *text);
 
 void table_free(struct table *table);
 

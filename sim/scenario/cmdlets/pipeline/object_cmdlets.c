@@ -227,6 +227,7 @@ static void print_as_table(struct scenario *scenario, const struct object_list *
       cells[i] = property_of(&list->objects[row], table.columns[i].label)->text;
     table_add_row(&table, cells);
   }
+  table_tell_missing_columns(&table, length_of(&list->shown), &scenario->note);
   scenario_print_table(scenario, &table);
 }
 

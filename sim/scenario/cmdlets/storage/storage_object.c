@@ -34,7 +34,8 @@ const char *storage_fault_domain_type_name(void) {
 }
 
 struct table storage_table(enum storage_kind kind) {
-  static const struct table_column columns[STORAGE_KIND_COUNT][TABLE_COLUMNS_MAX] = {
+  enum { VIEW_COLUMNS_MAX = 12 };
+  static const struct table_column columns[STORAGE_KIND_COUNT][VIEW_COLUMNS_MAX + 1] = {
       [STORAGE_SUBSYSTEM] = {{"FriendlyName", false},
                              {"HealthStatus", false},
                              {"OperationalStatus", false}},

@@ -30,22 +30,38 @@ static void put_part(struct ps_heap *heap, struct ps_display *display, enum ps_p
   text_free(text);
 }
 
-static void flush(struct ps_heap *heap, struct ps_display *display) {
-  struct table table = {.column_count = ps_count(display->labels), .uncut = display->is_uncut};
-  struct text text = {0};
-  const char *cells[TABLE_COLUMNS_MAX] = {NULL};
-  size_t heading =
-      table.column_count > 1 && strcmp(ps_chars(ps_item(display->labels, 0)), "^" PS_HEADING) == 0;
-  size_t width = table.column_count;
-  table.column_count -= heading;
-  for (size_t i = heading; i < width; i++)
-    table.columns[i - heading] = (struct table_column){ps_chars(ps_item(display->labels, i)),
-                                                       (display->right_columns >> i & 1) != 0};
-  for (size_t i = 0; width > 0 && i < ps_count(display->cells); i++) {
-    cells[i % width] = ps_chars(ps_item(display->cells, i));
-    if (i % width == width - 1)
-      table_add_row(&table, cells + heading);
+/* PowerShell leaves such columns out without a word. */
+static void warn_of_missing_columns(struct ps_heap *heap, const struct table *table,
+                                    size_t wanted) {
+  struct text missing = {0}, line = {0};
+  table_tell_missing_columns(table, wanted, &missing);
+  if (missing.used > 0) {
+    text_format(&line, "WARNING: %s\n", text_get(&missing));
+    heap->host->write(heap->host->context, text_get(&line));
   }
+  text_free(&missing);
+  text_free(&line);
+}
+
+static void flush(struct ps_heap *heap, struct ps_display *display) {
+  size_t width = ps_count(display->labels);
+  if (width == 0)
+    return;
+  size_t heading = width > 1 && strcmp(ps_chars(ps_item(display->labels, 0)), "^" PS_HEADING) == 0;
+  size_t wanted = width - heading;
+  struct table table = {.column_count = wanted < TABLE_COLUMNS_MAX ? wanted : TABLE_COLUMNS_MAX,
+                        .uncut = display->is_uncut};
+  struct text text = {0};
+  const char *cells[TABLE_COLUMNS_MAX];
+  for (size_t i = 0; i < table.column_count; i++)
+    table.columns[i] = (struct table_column){ps_chars(ps_item(display->labels, heading + i)),
+                                             ps_is_true(ps_item(display->is_right, heading + i))};
+  for (size_t first = 0; first + width <= ps_count(display->cells); first += width) {
+    for (size_t i = 0; i < table.column_count; i++)
+      cells[i] = ps_chars(ps_item(display->cells, first + heading + i));
+    table_add_row(&table, cells);
+  }
+  warn_of_missing_columns(heap, &table, wanted);
   if (heading > 0)
     text_format(&text, "   " PS_HEADING ": %s\n\n", ps_chars(ps_item(display->cells, 0)));
   table_print(&table, &text);
@@ -54,7 +70,7 @@ static void flush(struct ps_heap *heap, struct ps_display *display) {
   if (ps_count(display->cells) > 0)
     put_part(heap, display, PS_PRINTED_PARAGRAPH, &text);
   text_free(&text);
-  display->labels = display->cells = ps_null();
+  display->labels = display->is_right = display->cells = ps_null();
 }
 
 void ps_display_write(struct ps_heap *heap, struct ps_display *display, const char *text) {
@@ -70,6 +86,7 @@ void ps_display_mark(struct ps_heap *heap, const struct ps_display *display) {
   ps_mark(heap, display->pieces);
   ps_mark(heap, display->type_name);
   ps_mark(heap, display->labels);
+  ps_mark(heap, display->is_right);
   ps_mark(heap, display->cells);
 }
 
@@ -101,14 +118,12 @@ static struct ps_value cell_of(struct ps_heap *heap, struct ps_value value) {
 
 /* What one object shows. */
 struct row {
-  struct ps_value labels, cells;
-  unsigned right_columns;
+  struct ps_value labels, is_right, cells;
 };
 
 static void add_cell(struct ps_heap *heap, struct row *row, struct ps_value label,
                      struct ps_value cell, bool is_right) {
-  if (is_right && ps_count(row->labels) < TABLE_COLUMNS_MAX)
-    row->right_columns |= 1U << ps_count(row->labels);
+  ps_append(heap, row->is_right, ps_bool(is_right));
   ps_append(heap, row->labels, label);
   ps_append(heap, row->cells, cell);
 }
@@ -200,15 +215,13 @@ static bool continues_table(const struct ps_display *display, struct ps_value ty
 
 static void add_row(struct ps_heap *heap, struct ps_display *display, struct ps_value type_name,
                     const struct row *row) {
-  size_t columns =
-      ps_count(row->labels) < TABLE_COLUMNS_MAX ? ps_count(row->labels) : TABLE_COLUMNS_MAX;
+  size_t columns = ps_count(row->labels);
   if (!continues_table(display, type_name, row, columns)) {
     flush(heap, display);
     display->type_name = type_name;
     display->labels = row->labels;
-    display->right_columns = row->right_columns;
+    display->is_right = row->is_right;
     display->cells = ps_array(heap);
-    ps_list_of(row->labels)->count = columns;
   }
   for (size_t i = 0; i < columns; i++) {
     struct text text = {0};
@@ -224,7 +237,7 @@ static void add_row(struct ps_heap *heap, struct ps_display *display, struct ps_
 
 static void add_object(struct ps_heap *heap, struct ps_display *display, struct ps_value object) {
   const struct ps_map *map = ps_map_of(object);
-  struct row row = {ps_array(heap), ps_array(heap), 0};
+  struct row row = {ps_array(heap), ps_array(heap), ps_array(heap)};
   if (map == NULL)
     return;
   bool as_list = display->layout == PS_LAYOUT_OF_OBJECT ? map->view_is_list

@@ -14,9 +14,9 @@ struct ps_display {
   enum ps_layout layout;
   bool is_uncut, hides_headers;
   enum ps_printed last;
-  struct ps_value type_name, labels,
-      cells;              /* of the table that is held back; a view is its own type */
-  unsigned right_columns; /* a bit for each */
+  /* Of the table that is held back.  A view is its own type.  `is_right` has a bool for each label.
+   */
+  struct ps_value type_name, labels, is_right, cells;
 };
 
 /* The type of the output of Format-Table and Format-List; its text is a paragraph. */
