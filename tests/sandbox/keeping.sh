@@ -78,6 +78,9 @@ holds "$history" 'a b'
 expect 0 '' test ! -e "$HOME/.cache/a" -a ! -e __pycache__
 mkdir "$HOME/.cache/checkout"
 expect 0 'created       report' env -C "$HOME/.cache/checkout" wsfcsim powershell -- 'echo a >report'
+mkdir ../both && : >../both/report
+expect 0 'appended to' env XDG_CACHE_HOME="$work/both" TMPDIR="$work/both" wsfcsim powershell -- 'echo a >"$TMPDIR/report"'
+holds ../both/report a
 
 # --- names, and the length of the summary ---
 expect 0 '^  created       a\?\[2Jb$' session 'echo a >"$(printf "a\033[2Jb")"'

@@ -48,8 +48,9 @@ void housekeeping_find(const char *current_folder, const char *own,
     snprintf(path, sizeof path, "%s%s%s", named[0] != '\0' ? named : session_variable("HOME"),
              named[0] != '\0' ? "" : housekeeping_rows[i].usual, housekeeping_rows[i].below);
     resolve_existing_part(path, resolved);
-    /* Some tools start a script in a checkout below ~/.cache. Its reports are no cache. */
-    if (!path_lies_within(current_folder, resolved))
+    /* Some tools start a script in a checkout below ~/.cache, or set XDG_CACHE_HOME=/tmp. The
+     * reports that it writes there are no cache. */
+    if (!path_lies_within(current_folder, resolved) && !path_lies_within(own, resolved))
       string_list_add(&places->folders[housekeeping_rows[i].kind], resolved);
   }
 }
