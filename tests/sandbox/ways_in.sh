@@ -65,6 +65,13 @@ expect 2 'crashed or was killed \(signal 11' wsfcsim rehearse --no-send --run-ta
 expect 2 'fails on the healthy cluster \(exit code 139\)' wsfcsim rehearse -- sh -c 'exit 139'
 expect 2 'absent cannot be started' wsfcsim rehearse -- absent
 
+# --- a script ends with the process that started it, also if it ignores SIGTERM ---
+mkfifo "$work/output"
+for way in 'wsfcsim powershell --' 'env WSFCSIM_DB=../lab.db wsfcsim powershell --' 'wsfcsim serve -- pwsh'; do
+  $way 'trap "" TERM; echo begun; sleep 60; echo still running' >"$work/output" 2>/dev/null &
+  { read -r _ && kill -9 $! && expect 1 '' grep 'still running'; } <"$work/output" || bad=$((bad + 1))
+done
+
 # --- no listener hears a script ---
 command -v python3 >/dev/null || skip 'the listeners need python3'
 expect 0 '' python3 "$root/tests/sandbox/listeners.py"

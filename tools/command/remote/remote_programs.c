@@ -131,8 +131,10 @@ int remote_program_main(int count, char **arguments) {
     return pwsh_main(arguments + 1);
   if (strcmp(name, "winrm-command") == 0 && count > 4)
     return winrm_main(arguments + 1);
-  if (strcmp(name, "sandbox") == 0 && count > 2)
+  if (strcmp(name, "sandbox") == 0 && count > 2) {
+    sandbox_session_end_with_parent(); /* the parent has the script's cluster */
     return sandbox_session_main(arguments[1], arguments + 2);
+  }
 #ifdef __linux__
   if (strcmp(name, "init") == 0 && count > 2)
     return sandbox_init_main(arguments + 1);

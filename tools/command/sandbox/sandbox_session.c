@@ -13,11 +13,15 @@
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <unistd.h>
 #include <uv.h>
 
-/* The terminal sends these to us, because the sandbox has no controlling terminal. */
-static const int passed_signals[] = {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGWINCH, SIGTSTP};
+enum { PARENT_END_SIGNAL = SIGUSR1 };
+
+/* The terminal sends most of these to us, because the sandbox has no controlling terminal. */
+static const int passed_signals[] = {SIGINT,   SIGTERM, SIGHUP,           SIGQUIT,
+                                     SIGWINCH, SIGTSTP, PARENT_END_SIGNAL};
 
 enum { PASSED_SIGNAL_COUNT = sizeof passed_signals / sizeof passed_signals[0] };
 enum { REFRESH_MILLISECONDS = 250 };
@@ -42,7 +46,7 @@ static void pass_signal(uv_signal_t *handle, int number) {
     if (number != SIGWINCH && number != SIGTSTP)
       session->early_signal = number;
   } else if (number != SIGTSTP) {
-    (void)kill(-session->group, number);
+    (void)kill(-session->group, number == PARENT_END_SIGNAL ? SIGKILL : number);
   } else { /* a group without a terminal ignores Ctrl-Z */
     (void)kill(-session->group, SIGSTOP);
     (void)uv_signal_stop(handle);
@@ -60,6 +64,11 @@ static void catch_signals(struct confined_session *session) {
     if (passed_signals[i] != SIGHUP || !pace_hang_up_is_ignored())
       (void)uv_signal_start(&session->signals[i], pass_signal, passed_signals[i]);
   }
+}
+
+/* Only the script is killed, so this process can still keep its files and clean up. */
+void sandbox_session_end_with_parent(void) {
+  (void)prctl(PR_SET_PDEATHSIG, PARENT_END_SIGNAL);
 }
 
 /* bwrap's child is the leader of the group, and ignores signals. So the group gets none before the
@@ -195,6 +204,8 @@ int sandbox_session_run(const char *subcommand, enum confinement confinement, ch
   return has_run ? session.exit_code : result;
 }
 #else
+void sandbox_session_end_with_parent(void) {}
+
 int sandbox_session_run(const char *subcommand, enum confinement confinement, char *const *command,
                         struct change_summary *summary) {
   (void)confinement;

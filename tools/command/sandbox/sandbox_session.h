@@ -4,6 +4,9 @@
 #include "tools/command/sandbox/change_summary.h"
 #include "tools/command/sandbox/confinement.h"
 
+/* Makes the session of this process end when its parent does. Call it before the session. */
+void sandbox_session_end_with_parent(void);
+
 /* Returns the command's exit code. libuv must have no loop yet, and the process must end soon
  * afterwards. */
 int sandbox_session_run(const char *subcommand, enum confinement confinement, char *const *command,
