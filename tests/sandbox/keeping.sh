@@ -47,6 +47,28 @@ holds twice mine && holds twice.new two && holds twice.new.new one
 mkdir elsewhere
 expect 2 'not replaced' env WSFCSIM_STATE="$PWD/elsewhere" wsfcsim powershell -- 'echo other >deep/er/file'
 
+# --- a file that changes during the session ---
+mkfifo "$work/go"
+# around SCRIPT OTHER: a whole session with OTHER runs between SCRIPT and the end of its session.
+around() {
+  : >"$work/log"
+  session "$1; echo begun; read -r _" <>"$work/go" >"$work/log" &
+  eventually grep -q begun "$work/log" && session "$2" 2>/dev/null
+  echo >"$work/go"
+  wait $!
+}
+expect 0 created session 'echo first >own.log'
+echo first >yours.log
+for log in own.log yours.log; do
+  expect 2 "^  not replaced  $log, which changed during the session; the script's version is $log.new$" \
+    around "echo B >>$log" "echo A >>$log"
+  said 1 'rename it'
+  holds $log 'first A' && holds $log.new 'first B'
+done
+expect 2 'both.log, which changed' around 'echo B >both.log' 'echo A >both.log'
+holds both.log A && holds both.log.new B
+expect 0 '^  replaced      own.log' session 'echo later >own.log'
+
 # --- a folder that is made anew, a rename, and a change of type ---
 echo mine >logs/both.log
 expect 2 '^  not removed   logs/old.log$' session 'rm -r logs; mkdir logs; echo new >logs/new.log; echo other >logs/both.log'

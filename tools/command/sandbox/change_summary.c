@@ -8,7 +8,8 @@ static const char *const outcome_words[FILE_OUTCOME_COUNT] = {
     [FILE_CREATED] = "created",           [FILE_APPENDED] = "appended to",
     [FILE_REPLACED] = "replaced",         [FILE_UNCHANGED] = "unchanged",
     [FILE_NOT_WRITTEN] = "not written",   [FILE_NOT_REMOVED] = "not removed",
-    [FILE_NOT_REPLACED] = "not replaced", [FILE_NOT_KEPT] = "not kept"};
+    [FILE_NOT_REPLACED] = "not replaced", [FILE_NOT_SEEN] = "not replaced",
+    [FILE_NOT_KEPT] = "not kept"};
 
 bool change_summary_has(const struct change_summary *summary, enum file_outcome outcome) {
   return summary->lines[outcome].items.used > 0 || summary->lines[outcome].items.failed;
@@ -35,6 +36,9 @@ void change_summary_print(const struct change_summary *summary, const char *titl
     text_add(&text, "This run counts as failed, because wsfcsim did not let it overwrite a file of "
                     "yours.\nIf that file is an old result, rename it once. The script can then "
                     "write it in every run.\n");
+  if (change_summary_has(summary, FILE_NOT_SEEN))
+    text_add(&text, "This run counts as failed, because its version of a file may lack what "
+                    "another run or program wrote.\n");
   if (summary->left_in.used > 0)
     text_format(&text, "What the script wrote stays below %s.\n", text_get(&summary->left_in));
   if (text.used > 0)
@@ -44,8 +48,9 @@ void change_summary_print(const struct change_summary *summary, const char *titl
 
 /* A file that is not replaced may be the result of an earlier run, which must not pass. */
 int change_summary_exit_code(const struct change_summary *summary, int status) {
-  return change_summary_has(summary, FILE_NOT_KEPT) ||
-                 (status == EXIT_AS_EXPECTED && change_summary_has(summary, FILE_NOT_REPLACED))
+  bool has_new_name =
+      change_summary_has(summary, FILE_NOT_REPLACED) || change_summary_has(summary, FILE_NOT_SEEN);
+  return change_summary_has(summary, FILE_NOT_KEPT) || (status == EXIT_AS_EXPECTED && has_new_name)
              ? EXIT_UNUSABLE
              : status;
 }

@@ -12,6 +12,7 @@ enum file_outcome {
   FILE_NOT_WRITTEN,
   FILE_NOT_REMOVED,
   FILE_NOT_REPLACED,
+  FILE_NOT_SEEN, /* not replaced, because the script may not know the real file's content */
   FILE_NOT_KEPT, /* because of an error */
   FILE_OUTCOME_COUNT
 };

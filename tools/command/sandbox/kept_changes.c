@@ -106,7 +106,7 @@ static struct change next_new_name(const struct change *change) {
 }
 
 static void put_beside(struct keeping *keeping, const struct change *change,
-                       const struct file_set *set, const char *remark) {
+                       const struct file_set *set, enum file_outcome outcome, const char *remark) {
   struct text backup = {0};
   enum set_standing standing = STANDING_FREE;
   struct change other = next_new_name(change);
@@ -121,14 +121,23 @@ static void put_beside(struct keeping *keeping, const struct change *change,
   if (error != 0)
     note_failure(keeping, change, error);
   else
-    note_outcome(keeping, FILE_NOT_REPLACED, &change->target, remark,
+    note_outcome(keeping, outcome, &change->target, remark,
                  shown_name(keeping, text_get(&other.target)));
   change_free(&other);
   text_free(&backup);
 }
 
-static void put_set(struct keeping *keeping, const struct change *change,
-                    const struct file_set *set) {
+/* The mark of an own file cannot tell this, because another session renews it. */
+static bool has_changed_since(const char *path, struct timespec time) {
+  struct stat real;
+  if (lstat(path, &real) != 0)
+    return false;
+  return real.st_ctim.tv_sec != time.tv_sec ? real.st_ctim.tv_sec > time.tv_sec
+                                            : real.st_ctim.tv_nsec > time.tv_nsec;
+}
+
+static void put_in_place(struct keeping *keeping, const struct change *change,
+                         const struct file_set *set) {
   struct text backup = {0};
   enum set_standing standing = STANDING_FREE;
   int error = file_set_put(set, text_get(&change->target), &standing, &backup);
@@ -140,11 +149,22 @@ static void put_set(struct keeping *keeping, const struct change *change,
     note_outcome(keeping, FILE_REPLACED, &change->target, "; the earlier version is ",
                  shown_name(keeping, text_get(&backup)));
   else
-    put_beside(keeping, change, set,
+    put_beside(keeping, change, set, FILE_NOT_REPLACED,
                standing == STANDING_IN_USE
                    ? ", which another program has open; the script's version is "
                    : "; the script's version is ");
   text_free(&backup);
+}
+
+/* A script replaces only a version that it could read from its start. */
+static void put_set(struct keeping *keeping, const struct change *change,
+                    const struct file_set *set) {
+  const char *target = text_get(&change->target);
+  if (has_changed_since(target, keeping->order->begun))
+    put_beside(keeping, change, set, FILE_NOT_SEEN,
+               ", which changed during the session; the script's version is ");
+  else
+    put_in_place(keeping, change, set);
 }
 
 static void append_rest(struct keeping *keeping, const struct change *change, off_t length) {

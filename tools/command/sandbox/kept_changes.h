@@ -4,12 +4,14 @@
  * (docs/testing/sandbox.md). */
 #include "tools/command/sandbox/change_summary.h"
 #include "tools/command/sandbox/housekeeping.h"
+#include <time.h>
 
 struct changes_order {
   const char *written; /* the folder that an unmounted overlay root has left (overlay_root.h) */
   const char *current_folder;
   const struct housekeeping_places *housekeeping;
-  bool keeps; /* otherwise the changes are only listed */
+  struct timespec begun; /* when the run began, by CLOCK_REALTIME */
+  bool keeps;            /* otherwise the changes are only listed */
 };
 
 /* No process of the sandbox may be left. */

@@ -37,6 +37,7 @@ struct script_sandbox {
   char folder_of_forks[FILE_PATH_SIZE];
   struct string_list restore_tmpdir; /* options of bwrap */
   struct overlay_root root;
+  struct timespec begun;      /* of the run */
   struct string_list wrapper; /* bwrap and its options; empty between runs */
 };
 
@@ -247,6 +248,7 @@ bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const 
   char root[FILE_PATH_SIZE + sizeof OVERLAY_ROOT_NAME];
   struct string_list *words = &sandbox->wrapper;
   assert(words->items.used == 0);
+  (void)clock_gettime(CLOCK_REALTIME, &sandbox->begun);
   sandbox->root = (struct overlay_root){.subcommand = sandbox->subcommand,
                                         .folder = host_folders_get(&sandbox->files),
                                         .wanted = &sandbox->wanted};
@@ -273,13 +275,17 @@ static void settle_changes(struct script_sandbox *sandbox, bool keeps,
                            struct change_summary *summary) {
   char written[FILE_PATH_SIZE + sizeof OVERLAY_ROOT_NAME];
   struct housekeeping_places housekeeping = {0};
+  const struct changes_order order = {.written = written,
+                                      .current_folder = sandbox->current_folder,
+                                      .housekeeping = &housekeeping,
+                                      .begun = sandbox->begun,
+                                      .keeps = keeps};
   snprintf(written, sizeof written, "%s" OVERLAY_ROOT_NAME, sandbox->files.current);
   housekeeping_find(sandbox->current_folder, sandbox->files.parent, &housekeeping);
   if (sandbox->root.is_mounted)
     string_list_add(&summary->lines[FILE_NOT_KEPT], "any file: the sandbox cannot be unmounted");
   else
-    kept_changes_apply(
-        &(struct changes_order){written, sandbox->current_folder, &housekeeping, keeps}, summary);
+    kept_changes_apply(&order, summary);
   housekeeping_free(&housekeeping);
   sandbox->has_unkept_files = keeps && change_summary_has(summary, FILE_NOT_KEPT);
   if (sandbox->has_unkept_files)
