@@ -37,6 +37,15 @@ holds small/own first && holds small/mine.log mine && holds fits fits
 expect 0 '^mine.log own $' sh -c 'ls -A small | tr "\n" " "'
 expect 0 '^100005$' stat -c %s "$left$PWD/small/mine.log"
 
+# --- a full temporary folder, which cuts the script's files short without always telling it ---
+mkdir "$work/full" && mount -t tmpfs -o size=1m none "$work/full" || exit 2
+expect 0 'created +logs/result' env TMPDIR="$work/full" wsfcsim powershell -- 'echo whole >logs/result'
+expect 2 "^  not kept      any file: the temporary folder $work/full is full" \
+  env TMPDIR="$work/full" wsfcsim powershell -- 'head -c 2M /dev/zero >logs/result; echo passed >verdict; true'
+holds logs/result whole
+expect 1 '' test -e verdict
+umount "$work/full"
+
 # --- where the layers cannot be ---
 expect 2 'takes no overlay.*TMPDIR' env TMPDIR="$work/overlay" wsfcsim powershell -- 'echo a >ran'
 

@@ -245,6 +245,17 @@ void overlay_root_refresh(const struct overlay_root *root) {
     (void)mount(NULL, point, NULL, MS_REMOUNT | OVERLAY_FLAGS, NULL);
 }
 
+/* A trial also meets a quota, or a lack of inodes. It asks for more than one block, because a
+ * script frees a few when it ends. */
+bool overlay_root_is_full(const struct overlay_root *root) {
+  enum { FREE_BYTES_MIN = 256 * 1024 };
+  int trial = open(root->folder, O_TMPFILE | O_WRONLY | O_CLOEXEC, S_IRUSR | S_IWUSR);
+  int error = trial < 0 ? errno : posix_fallocate(trial, 0, FREE_BYTES_MIN);
+  if (trial >= 0)
+    (void)close(trial);
+  return error == ENOSPC || error == EDQUOT;
+}
+
 void overlay_root_unmount(struct overlay_root *root) {
   root->is_mounted = root->is_mounted && umount2(root->folder, MNT_DETACH) != 0;
   if (!root->is_mounted)

@@ -30,6 +30,9 @@ bool overlay_root_mount(struct overlay_root *root);
 /* Lets the overlays notice real files that were created or replaced meanwhile. */
 void overlay_root_refresh(const struct overlay_root *root);
 
+/* Whether the disk of FOLDER is full. Ask before the unmount, which frees space. */
+bool overlay_root_is_full(const struct overlay_root *root);
+
 /* Afterwards FOLDER/files has only what was written, and a whiteout for what was removed. That
  * has failed if `is_mounted` stays set. */
 void overlay_root_unmount(struct overlay_root *root);

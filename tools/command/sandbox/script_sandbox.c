@@ -271,8 +271,15 @@ void script_sandbox_refresh(const struct script_sandbox *sandbox) {
   overlay_root_refresh(&sandbox->root);
 }
 
-static void settle_changes(struct script_sandbox *sandbox, bool keeps,
-                           struct change_summary *summary) {
+static void note_full_folder(const struct script_sandbox *sandbox, struct change_summary *summary) {
+  const char *own = sandbox->files.parent;
+  text_format(&summary->lines[FILE_NOT_KEPT].items,
+              "any file: the temporary folder %.*s is full, so files may be incomplete%c",
+              (int)session_parent_length(own), own, '\0');
+}
+
+static void unmount_and_settle(struct script_sandbox *sandbox, bool keeps,
+                               struct change_summary *summary) {
   char written[FILE_PATH_SIZE + sizeof OVERLAY_ROOT_NAME];
   struct housekeeping_places housekeeping = {0};
   const struct changes_order order = {.written = written,
@@ -282,8 +289,12 @@ static void settle_changes(struct script_sandbox *sandbox, bool keeps,
                                       .keeps = keeps};
   snprintf(written, sizeof written, "%s" OVERLAY_ROOT_NAME, sandbox->files.current);
   housekeeping_find(sandbox->current_folder, sandbox->files.parent, &housekeeping);
+  bool is_full = overlay_root_is_full(&sandbox->root);
+  overlay_root_unmount(&sandbox->root);
   if (sandbox->root.is_mounted)
     string_list_add(&summary->lines[FILE_NOT_KEPT], "any file: the sandbox cannot be unmounted");
+  else if (is_full) /* PowerShell does not report every write that fails */
+    note_full_folder(sandbox, summary);
   else
     kept_changes_apply(&order, summary);
   housekeeping_free(&housekeeping);
@@ -296,9 +307,10 @@ void script_sandbox_end_run(struct script_sandbox *sandbox, bool keeps,
                             struct change_summary *summary) {
   if (sandbox == NULL)
     return;
-  overlay_root_unmount(&sandbox->root);
   if (summary != NULL && sandbox->wrapper.items.used > 0)
-    settle_changes(sandbox, keeps, summary);
+    unmount_and_settle(sandbox, keeps, summary);
+  else
+    overlay_root_unmount(&sandbox->root);
   if (!sandbox->has_unkept_files)
     host_folders_empty(&sandbox->files);
   string_list_free(&sandbox->wrapper);
