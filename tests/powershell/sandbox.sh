@@ -71,6 +71,13 @@ expect 0 "^  not written   a$DECOY\$" confined '"x" >"a$env:DECOY"; "of a host" 
 said 1 Temp
 expect 1 '' test -e "a$DECOY"
 
+# PowerShell kills the process of a job, which then cannot remove its drives.
+mkdir "$work/jobs"
+expect 0 '^LAB$' with TMPDIR="$work/jobs" wsfcsim serve -- pwsh -NoProfile -Command '
+  Start-Job { $null = New-VHD C:\Temp\disk.vhdx -SizeBytes 1GB; "$(Get-Cluster)" } | Receive-Job -Wait'
+said 1 sandbox
+expect 0 '' rmdir "$work/jobs"
+
 # Pester's report is the newest one after each run.
 for name in first second third; do
   echo "Describe $name { It works { (Get-ClusterNode).Count | Should -Be 2 } }" >my.Tests.ps1

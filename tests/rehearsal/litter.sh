@@ -31,7 +31,7 @@ if ! sandbox_problem wsfcsim; then # it keeps no file at all
 fi
 export WSFCSIM_UNCONFINED=1
 expect 1 'HV3 was restarted' wsfcsim rehearse --only healthy -- pwsh -NoProfile -File waits.ps1
-leaves 'wsfcsim-....../host-HV2/C/exit-code wsfcsim-....../local/C/Temp/clock'
+leaves 'wsfcsim-drives-....../host-HV2/C/exit-code wsfcsim-drives-....../local/C/Temp/clock'
 
 # shellcheck disable=SC2016 # PowerShell's variable
 expect 2 'exit code 137' wsfcsim rehearse --only healthy -- pwsh -NoProfile -Command '$null = Get-ClusterNode; Stop-Process $PID'

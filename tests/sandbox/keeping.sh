@@ -104,6 +104,15 @@ mkdir ../both && : >../both/report
 expect 0 'appended to' env XDG_CACHE_HOME="$work/both" TMPDIR="$work/both" wsfcsim powershell -- 'echo a >"$TMPDIR/report"'
 holds ../both/report a
 
+# --- the hosts' drives of a PowerShell that was killed, and a script's folder with a similar name ---
+expect 0 '^  created       wsfcsim-drives-killed/local/C/Temp/report$' session 'mkdir -p wsfcsim-report/empty
+  mkdir -p wsfcsim-drives-killed/local/C/Temp wsfcsim-drives-killed/local/D wsfcsim-drives-unused/local/C
+  echo "wsfcsim placeholder D:" >wsfcsim-drives-killed/local/D/disk.vhdx
+  echo a | tee wsfcsim-drives-killed/local/C/Temp/report wsfcsim-report/a'
+said 1 'local/D|unused'
+expect 0 '' test ! -e wsfcsim-drives-killed/local/D -a ! -e wsfcsim-drives-unused -a -d wsfcsim-report/empty
+holds wsfcsim-report/a a
+
 # --- names, and the length of the summary ---
 expect 0 '^  created       a\?\[2Jb$' session 'echo a >"$(printf "a\033[2Jb")"'
 mkdir 'odd ,:\name' && cd 'odd ,:\name' || exit 2

@@ -3,6 +3,7 @@
 #ifdef __linux__
 #include "sim/text/characters.h"
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/sandbox/drive_litter.h"
 #include "tools/command/sandbox/file_set.h"
 #include "tools/command/sandbox/file_transfer.h"
 #include "tools/command/sandbox/overlay_root.h"
@@ -15,9 +16,6 @@
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-/* The folder in which HostFolders.cs keeps the drives of the simulated hosts. */
-#define DRIVES_PATTERN "wsfcsim-??????"
 
 enum { NEW_FOLDER_NAMES_MAX = 5 }; /* a new folder with more entries gets one line */
 
@@ -333,6 +331,16 @@ static void keep_new_folder(struct keeping *keeping, const struct change *folder
   (void)utimensat(AT_FDCWD, target, (struct timespec[]){written.st_atim, written.st_mtim}, 0);
 }
 
+/* Of the hosts' drives, only the script's own files are worth keeping. */
+/* NOLINTNEXTLINE(misc-no-recursion): as above */
+static void keep_drives(struct keeping *keeping, const struct change *folder) {
+  if (!keeping->order->keeps)
+    return;
+  drive_litter_remove(text_get(&folder->written));
+  if (type_at(&folder->written) != 0)
+    keep_new_folder(keeping, folder);
+}
+
 /* The script has put a folder in the place of a file or link. */
 /* NOLINTNEXTLINE(misc-no-recursion): as above */
 static void keep_folder_beside(struct keeping *keeping, const struct change *folder) {
@@ -361,11 +369,12 @@ static void keep_changed_folder(struct keeping *keeping, const struct change *ch
 /* NOLINTNEXTLINE(misc-no-recursion): as above */
 static void keep_entry(struct keeping *keeping, const struct change *change) {
   const char *name = strrchr(text_get(&change->target), '/') + 1;
-  if (housekeeping_at(keeping, &change->target) == HOUSEKEEPING_CACHE ||
-      (!keeping->order->keeps && fnmatch(DRIVES_PATTERN, name, 0) == 0))
+  if (housekeeping_at(keeping, &change->target) == HOUSEKEEPING_CACHE)
     return;
   if (change->written_type != S_IFDIR)
     keep_leaf(keeping, change);
+  else if (change->real_type == 0 && fnmatch(DRIVE_FOLDER_PATTERN, name, 0) == 0)
+    keep_drives(keeping, change);
   else if (change->real_type == 0)
     keep_new_folder(keeping, change);
   else if (change->real_type != S_IFDIR && keeping->order->keeps)

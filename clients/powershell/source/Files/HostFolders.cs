@@ -53,7 +53,8 @@ namespace Wsfcsim
         // CreateTempSubdirectory is mkdtemp(): a random name, mode 0700, and never a folder that exists.
         private static string MakePrivateFolder()
         {
-            DirectoryInfo root = Directory.CreateTempSubdirectory("wsfcsim-");
+            // The sandbox knows the folder by this name (tools/command/sandbox/drive_litter.h).
+            DirectoryInfo root = Directory.CreateTempSubdirectory("wsfcsim-drives-");
             // A rehearsal removes our files if this process is killed (tools/command/rehearse/rehearsal_litter.c).
             if (Rehearsal.Setting("LINKS") is { Length: > 0 } register)
                 _ = MakeLink(Utf8(root.FullName), Utf8($"{register}/process-{Environment.ProcessId}"));
