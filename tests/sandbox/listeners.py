@@ -1,4 +1,4 @@
-"""A script calls listeners of this test. None may hear it, and with the switch all must. ways_in.sh starts this."""
+"""A script calls listeners of this test. None may hear it, and with the switch all must. A shell test starts this."""
 
 import contextlib
 import os
@@ -33,7 +33,9 @@ def listen():
     udp.bind(("127.0.0.1", 0))
     listeners = [tcp, udp, os.open(PIPE, os.O_RDWR)]
     listeners += [socket.create_server(address, family=socket.AF_UNIX) for address in SOCKETS]
-    script = shlex.join([sys.executable, __file__, str(tcp.getsockname()[1]), str(udp.getsockname()[1])])
+    ports = [str(tcp.getsockname()[1]), str(udp.getsockname()[1])]
+    # A crowded folder shows only what the command names, so the command names the paths.
+    script = shlex.join([sys.executable, __file__, *ports, PIPE, *SOCKETS[:2]])
     for way, expected in [
         ("powershell --", 0),
         ("rehearse --only healthy -- sh -c", 0),

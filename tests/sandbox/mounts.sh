@@ -3,13 +3,8 @@
 # It mounts in a namespace of its own.  Usage: mounts.sh BUILD ROOT
 # shellcheck disable=SC2016,SC2317 # the scripts expand their variables; functions are called through expect
 set -u
-if [ $# = 2 ]; then
-  for options in --mount '--map-root-user --mount'; do
-    # shellcheck disable=SC2086 # a list of words
-    ! unshare $options true 2>/dev/null || exec unshare $options sh "$0" "$@" inside
-  done
-  echo 'this test needs a mount namespace' && exit 77
-fi
+# shellcheck source=tests/sandbox/own_mounts.sh
+. "$2/tests/sandbox/own_mounts.sh"
 # shellcheck source=tests/sandbox/place.sh
 . "$2/tests/sandbox/place.sh"
 mkdir drive small logs "$TMPDIR/.X11-unix" "$work/layers" "$work/overlay" "$work/stacked"
@@ -60,4 +55,5 @@ mount -t tmpfs none /proc/sys/kernel && echo 1 >/proc/sys/kernel/apparmor_restri
 expect 2 "^  sudo sh '.*/allow_sandbox.sh' '.*/wsfcsim'$" session 'echo a >ran'
 expect 1 '' test -e ran
 umount /proc/sys/kernel "$work/stacked" "$work/overlay" drive small "$TMPDIR/.X11-unix"
+repeat_as_plain_user
 [ "$bad" = 0 ]

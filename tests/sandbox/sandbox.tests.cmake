@@ -14,7 +14,7 @@ add_library(failing_calls MODULE sandbox/failing_calls.c)
 target_compile_definitions(failing_calls PRIVATE _GNU_SOURCE)
 only_for(program failing_calls)
 
-foreach(name keeping ways_in databases mounts random_changes)
+foreach(name keeping ways_in databases mounts crowded_folder random_changes)
   add_test(NAME sandbox_${name} COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/${name}.sh ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR})
   set_tests_properties(sandbox_${name} PROPERTIES LABELS "program" TIMEOUT 600 SKIP_RETURN_CODE 77)
 endforeach()

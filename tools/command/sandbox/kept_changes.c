@@ -158,7 +158,10 @@ static void put_in_place(struct keeping *keeping, const struct change *change,
 static void put_set(struct keeping *keeping, const struct change *change,
                     const struct file_set *set) {
   const char *target = text_get(&change->target);
-  if (has_changed_since(target, keeping->order->begun))
+  if (change->real_type != 0 && crowded_folders_hide(keeping->order->crowded, target))
+    put_beside(keeping, change, set, FILE_NOT_SEEN,
+               ", which the script could not see; the script's version is ");
+  else if (has_changed_since(target, keeping->order->begun))
     put_beside(keeping, change, set, FILE_NOT_SEEN,
                ", which changed during the session; the script's version is ");
   else

@@ -175,6 +175,14 @@ static bool show_tree(struct overlay_root *root, const char *path, enum tree_sig
 
 static bool show_entry(struct overlay_root *root, const char *path);
 
+static bool is_crowded(DIR *folder) {
+  int count = -2; /* for "." and ".." */
+  while (count <= CROWDED_FOLDER_ENTRIES && readdir(folder) != NULL)
+    count++;
+  rewinddir(folder);
+  return count > CROWDED_FOLDER_ENTRIES;
+}
+
 /* In a folder that cannot be listed, the ways to the wanted folders are all that is known. */
 /* NOLINTNEXTLINE(misc-no-recursion): the depth of the mount points bounds it */
 static bool rebuild_folder(struct overlay_root *root, const char *path) {
@@ -184,9 +192,12 @@ static bool rebuild_folder(struct overlay_root *root, const char *path) {
   DIR *folder = opendir(access(path, R_OK) == 0 ? path : below_root(root, path, other));
   if (folder == NULL)
     return true;
+  if (is_crowded(folder))
+    crowded_folders_add(root->crowded, path);
   for (const struct dirent *entry = NULL; ok && (entry = readdir(folder)) != NULL;) {
     snprintf(other, sizeof other, "%s/%s", path[1] != '\0' ? path : "", entry->d_name);
-    if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0)
+    if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0 &&
+        !crowded_folders_hide(root->crowded, other))
       ok = show_entry(root, other);
   }
   (void)closedir(folder);

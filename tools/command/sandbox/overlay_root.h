@@ -3,6 +3,7 @@
 /* A root folder that shows this computer's files through overlays, on Linux. What is written to
  * /a/b below it goes to FOLDER/files/a/b, and the real file does not change. */
 #include "sim/text/file_identity.h"
+#include "tools/command/sandbox/crowded_folders.h"
 #include "tools/command/sandbox/tree_sight.h"
 
 #define OVERLAY_ROOT_NAME "/files"
@@ -13,6 +14,7 @@ struct overlay_root {
   const char *folder;               /* an empty one */
   const char *hidden;               /* that folder or one above it, which the root does not show */
   const struct string_list *wanted; /* folders that scripts use; the first is the current one */
+  struct crowded_folders *crowded;
   /* Zero at first */
   struct mount_table mounts;
   struct string_list overlays; /* their mount points */

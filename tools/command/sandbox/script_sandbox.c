@@ -31,6 +31,8 @@ struct script_sandbox {
   const char *subcommand;
   char bubblewrap[FILE_PATH_SIZE], program[FILE_PATH_SIZE], current_folder[FILE_PATH_SIZE];
   struct string_list wanted; /* see struct overlay_root */
+  struct string_list given;  /* the command's words and other paths, as given and resolved */
+  struct crowded_folders crowded;
   struct host_folders files; /* has a folder for each run */
   bool has_unkept_files;
   /* Only in a fork; else empty */
@@ -108,8 +110,10 @@ static void compile_modules(const struct script_sandbox *sandbox, const char *pr
 /* Adds the folder that `given` is, or that it is in. Any other text adds the current folder. */
 static void want_folder_of(struct script_sandbox *sandbox, const char *given) {
   char path[FILE_PATH_SIZE];
+  string_list_add(&sandbox->given, given);
   if (given[0] == '\0' || file_resolve(given, path) != 0)
     return;
+  string_list_add(&sandbox->given, path);
   if (file_identify(path).type != FILE_IS_FOLDER)
     *strrchr(path, '/') = '\0';
   string_list_add(&sandbox->wanted, path);
@@ -157,6 +161,7 @@ struct script_sandbox *script_sandbox_open(const char *subcommand, char *const *
   }
   sandbox->subcommand = subcommand;
   sandbox->files.purpose = "sandbox";
+  sandbox->crowded.current_folder = sandbox->current_folder;
   if (prepare_runs(sandbox, command))
     return sandbox;
   script_sandbox_close(sandbox);
@@ -169,6 +174,8 @@ void script_sandbox_close(struct script_sandbox *sandbox) {
   if (!sandbox->has_unkept_files)
     host_folders_remove(&sandbox->files);
   string_list_free(&sandbox->wanted);
+  string_list_free(&sandbox->given);
+  crowded_folders_free(&sandbox->crowded);
   string_list_free(&sandbox->restore_tmpdir);
   free(sandbox);
 }
@@ -227,6 +234,11 @@ static void add_ways_out(struct string_list *words, const char *const *shared) {
     ADD_WORDS(words, "--bind-try", *shared, *shared);
 }
 
+static void add_all(struct string_list *list, const struct string_list *more) {
+  for (const char *one = NULL; (one = string_list_next(more, one)) != NULL;)
+    string_list_add(list, one);
+}
+
 static void add_identity(const struct script_sandbox *sandbox, struct string_list *words) {
   static const char *const unset[] = {"SSH_AUTH_SOCK", "DBUS_SESSION_BUS_ADDRESS", "DOCKER_HOST",
                                       "WSL_INTEROP", "XDG_RUNTIME_DIR"};
@@ -238,10 +250,25 @@ static void add_identity(const struct script_sandbox *sandbox, struct string_lis
     ADD_WORDS(words, "--uid", "65534", "--gid", "65534");
   ADD_WORDS(words, "--setenv", UNCONFINED_VARIABLE, "1");
   ADD_WORDS(words, "--setenv", SANDBOX_VARIABLE, sandbox->files.current);
-  for (const char *word = NULL; (word = string_list_next(&sandbox->restore_tmpdir, word)) != NULL;)
-    string_list_add(words, word);
+  add_all(words, &sandbox->restore_tmpdir);
   if (path_lies_within(sandbox->files.parent, "/dev"))
     ADD_WORDS(words, "--setenv", "TMPDIR", "/dev/shm");
+}
+
+/* A crowded folder must also show PowerShell's own folders, and the places that bwrap mounts on. */
+static bool list_naming_texts(struct script_sandbox *sandbox, const char *const *shared) {
+  struct string_list *texts = &sandbox->crowded.naming_texts;
+  struct housekeeping_places housekeeping = {0};
+  string_list_free(texts);
+  add_all(texts, &sandbox->given);
+  bubblewrap_add_words(texts, (const char *const *)environ);
+  add_ways_out(texts, shared);
+  housekeeping_find(sandbox->current_folder, sandbox->files.parent, &housekeeping);
+  for (enum housekeeping kind = HOUSEKEEPING_CACHE; kind <= HOUSEKEEPING_SETTINGS; kind++)
+    add_all(texts, &housekeeping.folders[kind]);
+  housekeeping_free(&housekeeping);
+  return (!texts->items.failed && !sandbox->given.items.failed) ||
+         confinement_refuse(sandbox->subcommand, "out of memory.");
 }
 
 bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const *shared) {
@@ -251,12 +278,13 @@ bool script_sandbox_begin_run(struct script_sandbox *sandbox, const char *const 
   (void)clock_gettime(CLOCK_REALTIME, &sandbox->begun);
   sandbox->root = (struct overlay_root){.subcommand = sandbox->subcommand,
                                         .folder = host_folders_get(&sandbox->files),
-                                        .wanted = &sandbox->wanted};
+                                        .wanted = &sandbox->wanted,
+                                        .crowded = &sandbox->crowded};
   if (sandbox->root.folder == NULL)
     return confinement_refuse(sandbox->subcommand, "no temporary folder can be created.");
   sandbox->root.hidden =
       sandbox->folder_of_forks[0] != '\0' ? sandbox->folder_of_forks : sandbox->root.folder;
-  if (!overlay_root_mount(&sandbox->root))
+  if (!list_naming_texts(sandbox, shared) || !overlay_root_mount(&sandbox->root))
     return false;
   snprintf(root, sizeof root, "%s" OVERLAY_ROOT_NAME, sandbox->root.folder);
   ADD_WORDS(words, sandbox->bubblewrap, "--bind", root, "/");
@@ -285,6 +313,7 @@ static void unmount_and_settle(struct script_sandbox *sandbox, bool keeps,
   const struct changes_order order = {.written = written,
                                       .current_folder = sandbox->current_folder,
                                       .housekeeping = &housekeeping,
+                                      .crowded = &sandbox->crowded,
                                       .begun = sandbox->begun,
                                       .keeps = keeps};
   snprintf(written, sizeof written, "%s" OVERLAY_ROOT_NAME, sandbox->files.current);
