@@ -87,6 +87,8 @@ void disk_complete(const struct cluster *cluster, struct disk *disk) {
 
 /* --- records --- */
 
+enum { RECORD_ID_OFFSET = 4 }; /* the identity follows the disk's number */
+
 struct record {
   uint8_t *bytes;
   size_t at;
@@ -104,12 +106,16 @@ static void put_text(struct record *record, const char *text) {
     put_disk_number(record, (uint8_t)*text, 1);
 }
 
+static void put_id(struct record *record, const struct disk_id *id) {
+  put_disk_number(record, id->gpt, 1);
+  put_disk_number(record, id->signature, 4);
+  put_text(record, id->guid);
+}
+
 size_t disk_write(const struct disk *disk, uint8_t bytes[DISK_RECORD_MAX]) {
   struct record record = {.bytes = bytes};
-  put_disk_number(&record, disk->number, 4);
-  put_disk_number(&record, disk->id.gpt, 1);
-  put_disk_number(&record, disk->id.signature, 4);
-  put_text(&record, disk->id.guid);
+  put_disk_number(&record, disk->number, RECORD_ID_OFFSET);
+  put_id(&record, &disk->id);
   put_disk_number(&record, disk->size, 8);
   put_disk_number(&record, disk->partition_count, 1);
   for (uint32_t i = 0; i < disk->partition_count; i++) {
@@ -188,16 +194,20 @@ bool disk_read(const uint8_t *record, size_t size, struct disk *disk) {
 
 /* --- the disks of the world --- */
 
-bool disk_at(const struct cluster *cluster, uint32_t place, struct disk *disk) {
-  uint32_t slot = stored_property_first(cluster, DISK_HOLDER);
-  for (; slot != CLUSTER_NONE && place > 0; place--)
-    slot = stored_property_next(cluster, slot);
+static bool read_slot(const struct cluster *cluster, uint32_t slot, struct disk *disk) {
   if (slot == CLUSTER_NONE)
     return false;
   const struct stored_property *stored = cluster_property(cluster, slot);
   bool sound = disk_read(stored->value, stored->size, disk);
   assert(sound);
   return sound;
+}
+
+bool disk_at(const struct cluster *cluster, uint32_t place, struct disk *disk) {
+  uint32_t slot = stored_property_first(cluster, DISK_HOLDER);
+  for (; slot != CLUSTER_NONE && place > 0; place--)
+    slot = stored_property_next(cluster, slot);
+  return read_slot(cluster, slot, disk);
 }
 
 static bool same_id(const struct disk_id *a, const struct disk_id *b) {
@@ -231,7 +241,8 @@ bool disk_define(struct cluster *cluster, const struct event *event, struct effe
   char name[16];
   if (event->list == NULL || !disk_read(event->list, event->list_size, &disk))
     return effects_refuse(effects, WIN32_INVALID_PARAMETER);
-  for (uint32_t i = 0; disk_at(cluster, i, &other); i++)
+  for (uint32_t slot = stored_property_first(cluster, DISK_HOLDER);
+       read_slot(cluster, slot, &other); slot = stored_property_next(cluster, slot))
     if (other.number == disk.number || same_id(&other.id, &disk.id) ||
         (disk_letters(&other) & disk_letters(&disk)) != 0)
       return effects_refuse(effects, WIN32_OBJECT_ALREADY_EXISTS);
@@ -312,7 +323,8 @@ static void number_own_disk(const struct cluster *cluster, uint32_t resource, st
   struct taken taken = {.letters = 0};
   struct disk other;
   uint32_t letter = FIRST_LETTER - 1;
-  for (uint32_t i = 0; disk_at(cluster, i, &other); i++) {
+  for (uint32_t slot = stored_property_first(cluster, DISK_HOLDER);
+       read_slot(cluster, slot, &other); slot = stored_property_next(cluster, slot)) {
     taken.numbers[other.number / 64] |= UINT64_C(1) << (other.number % 64);
     taken.letters |= disk_letters(&other);
   }
@@ -329,11 +341,16 @@ static void number_own_disk(const struct cluster *cluster, uint32_t resource, st
   disk->partitions[0].letter = (char)(letter <= LAST_LETTER ? letter : 0);
 }
 
+/* Compares the identity as it is stored, because decoding a record costs far more. */
 static bool find_disk(const struct cluster *cluster, const struct disk_id *id, struct disk *disk) {
-  for (uint32_t i = 0; disk_at(cluster, i, disk); i++)
-    if (same_id(&disk->id, id))
-      return true;
-  return false;
+  uint8_t bytes[DISK_RECORD_MAX];
+  struct record wanted = {.bytes = bytes};
+  put_id(&wanted, id);
+  uint32_t slot = stored_property_first(cluster, DISK_HOLDER);
+  while (slot != CLUSTER_NONE &&
+         memcmp(cluster_property(cluster, slot)->value + RECORD_ID_OFFSET, bytes, wanted.at) != 0)
+    slot = stored_property_next(cluster, slot);
+  return read_slot(cluster, slot, disk);
 }
 
 uint32_t disk_volumes(const struct cluster *cluster, uint32_t resource) {
