@@ -1,6 +1,7 @@
 #include "model/derived.h"
 #include "model/groups/group.h"
 #include "model/hardware/hardware_rows.h"
+#include "model/placement/anti_affinity_class.h"
 #include "model/placement/host_usage.h"
 #include "model/placement/memory_promise.h"
 #include "model/properties/stored_property.h"
@@ -62,6 +63,7 @@ void cluster_derive(struct cluster *cluster) {
   }
   group_index_derive(cluster);
   stored_property_derive(cluster);
+  anti_affinity_derive(cluster);
   hardware_rows_derive(cluster);
 }
 

@@ -11,6 +11,7 @@
 #include "model/nodes/network_metric.h"
 #include "model/nodes/partition.h"
 #include "model/placement/anti_affinity.h"
+#include "model/placement/anti_affinity_class.h"
 #include "model/placement/default_owner.h"
 #include "model/properties/property_field.h"
 #include "model/resources/maintenance_mode.h"
@@ -456,6 +457,9 @@ static void apply_stored(struct cluster *cluster, const struct target *target,
   if (setting->row != NULL && property_schema_row(setting->row) == SCHEMA_GROUP_DEFAULT_OWNER)
     default_owner_set(cluster, target->holder.index,
                       item->size > 0 ? (uint32_t)setting->number : UINT32_MAX);
+  if (setting->row != NULL &&
+      property_schema_row(setting->row) == SCHEMA_GROUP_ANTI_AFFINITY_CLASS_NAMES)
+    anti_affinity_index_group(cluster, target->holder.index);
   if (slot == CLUSTER_NONE)
     return;
   uint32_t which = setting->row != NULL ? property_which_of_row(property_schema_row(setting->row))

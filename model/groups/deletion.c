@@ -11,6 +11,7 @@
 #include "model/nodes/node_drain.h"
 #include "model/nodes/protected_network.h"
 #include "model/placement/affinity_rule.h"
+#include "model/placement/anti_affinity_class.h"
 #include "model/placement/memory_promise.h"
 #include "model/placement/memory_shortage.h"
 #include "model/placement/preemption.h"
@@ -196,6 +197,7 @@ bool deletion_delete_group(struct cluster *cluster, const struct event *event,
   cluster_node(cluster, group->owner)->groups--;
   node_drain_group_left(cluster, event->subject, group->owner, effects);
   group->deleted = true;
+  anti_affinity_index_group(cluster, event->subject);
   cluster->deleted[OBJECT_GROUP]++;
   effects_change(effects, PROPERTY_GROUP_DELETED, event->subject, 0, 1);
   effects_order(effects, ORDER_REMOVE_GROUP, event->subject);

@@ -10,57 +10,6 @@
 #include "model/resources/resource.h"
 #include "model/state/failure_cause.h"
 #include "model/state/group_index.h"
-#include <string.h>
-
-/* --- classes: a MULTI_SZ --- */
-
-struct classes {
-  const uint8_t *bytes; /* UTF-16, every text with its NUL, an empty one at the end */
-  uint32_t size;
-};
-
-static struct classes classes_of(const struct cluster *cluster, uint32_t group) {
-  struct property_holder holder = {CONTROL_OBJECT_GROUP, group};
-  const char *name = property_schema_at(SCHEMA_GROUP_ANTI_AFFINITY_CLASS_NAMES)->name;
-  uint32_t slot = stored_property_find(cluster, holder, false, name);
-  if (slot == CLUSTER_NONE)
-    return (struct classes){0};
-  const struct stored_property *stored = cluster_property(cluster, slot);
-  return (struct classes){stored->value, stored->size};
-}
-
-/* Bytes of the text at `at`, its NUL included; 0 at the end. */
-static uint32_t text_size(const struct classes *classes, uint32_t at) {
-  uint32_t end = at;
-  while (end + 1 < classes->size && (classes->bytes[end] | classes->bytes[end + 1]) != 0)
-    end += 2;
-  return end == at ? 0 : end + 2 - at;
-}
-
-/* "at least one identical string" */
-static bool share_one(const struct classes *a, const struct classes *b) {
-  for (uint32_t i = 0, mine = 0; (mine = text_size(a, i)) > 0 && i + mine <= a->size; i += mine)
-    for (uint32_t k = 0, other = 0; (other = text_size(b, k)) > 0 && k + other <= b->size;
-         k += other)
-      if (mine == other && memcmp(a->bytes + i, b->bytes + k, mine) == 0)
-        return true;
-  return false;
-}
-
-/* --- where the others are --- */
-
-uint64_t anti_affinity_nodes(const struct cluster *cluster, uint32_t group) {
-  struct classes mine = classes_of(cluster, group);
-  uint64_t nodes = 0;
-  assert(group < cluster->count[OBJECT_GROUP]);
-  for (uint32_t i = 0; mine.size > 0 && i < cluster->count[OBJECT_GROUP]; i++) {
-    struct classes other = classes_of(cluster, i);
-    if (i != group && other.size > 0 && !cluster_group(cluster, i)->deleted &&
-        share_one(&mine, &other))
-      nodes |= placement_hosts(cluster, i);
-  }
-  return nodes;
-}
 
 /* --- ClusterEnforcedAntiAffinity, and affinity rules --- */
 
@@ -78,7 +27,7 @@ uint32_t anti_affinity_refusal(const struct cluster *cluster, uint32_t group, ui
                                bool ignored) {
   assert(node < cluster->count[OBJECT_NODE]);
   /* Every queued move asks this after each migration, and few roles have a class. */
-  if (!ignored && classes_of(cluster, group).size > 0 && is_enforced(cluster) &&
+  if (!ignored && anti_affinity_has_class(cluster, group) && is_enforced(cluster) &&
       ((anti_affinity_nodes(cluster, group) >> node) & 1) != 0)
     return WIN32_NODE_CANT_HOST_RESOURCE;
   return affinity_rule_refusal(cluster, group, node, ignored);
@@ -152,7 +101,7 @@ void anti_affinity_offer_node(const struct cluster *cluster, uint32_t node,
 void anti_affinity_group_left(const struct cluster *cluster, uint32_t index, uint32_t node,
                               struct effects *effects) {
   const struct group *group = cluster_group(cluster, index);
-  if ((group->rules != 0 || classes_of(cluster, index).size > 0) && !group->kept_apart)
+  if ((group->rules != 0 || anti_affinity_has_class(cluster, index)) && !group->kept_apart)
     anti_affinity_offer_node(cluster, node, effects);
 }
 

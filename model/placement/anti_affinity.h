@@ -4,10 +4,8 @@
  * (mscs/groups-antiaffinityclassnames).  It is looked at when a node is chosen and, where
  * ClusterEnforcedAntiAffinity is 1, when something is to come online; what is online stays where it
  * is (PLC-009). */
+#include "model/placement/anti_affinity_class.h"
 #include "model/state/effects.h"
-
-/* Bit per node where a group runs, or is about to, from which this one is kept apart. */
-uint64_t anti_affinity_nodes(const struct cluster *cluster, uint32_t group);
 
 /* Those where it may not come online: of these where ClusterEnforcedAntiAffinity is 1, and where an
  * affinity rule says so. */

@@ -3,17 +3,22 @@
 /* Finds the groups that a sweep is about without reading the others (docs/decisions/0002).
  *
  * The index has a block for every 64 groups.  A block has one word for each set: the groups in the
- * move queue, the groups that are not Online, and the groups of each node.  The index is derived,
- * and includes deleted groups. */
+ * move queue, the groups that are not Online, and the groups of each node.  These include deleted
+ * groups.  Further sets belong to model/placement/anti_affinity_class.h.  The index is derived. */
 #include "model/state/fixed_point.h"
 #include "model/state/inlining.h"
 #include "model/state/node_set.h"
 #include "model/state/sweep.h"
 
-enum { GROUPS_PER_BLOCK = 64 };
+enum { GROUPS_PER_BLOCK = 64, GROUP_CLASS_SETS = 64 };
 
 /* The set of a node is GROUPS_OF_NODE plus its number. */
-enum { GROUPS_QUEUED, GROUPS_NOT_ONLINE, GROUPS_OF_NODE };
+enum {
+  GROUPS_QUEUED,
+  GROUPS_NOT_ONLINE,
+  GROUPS_OF_CLASS,
+  GROUPS_OF_NODE = GROUPS_OF_CLASS + GROUP_CLASS_SETS
+};
 
 /* Bytes of the blocks for this many groups. */
 static inline size_t group_index_size(const struct cluster_limits *limits, uint32_t groups) {
@@ -38,7 +43,7 @@ static inline void group_index_put(struct cluster *cluster, uint32_t set, uint32
 /* Indexes a new group, which may have the place of a deleted one. */
 void group_index_add(struct cluster *cluster, uint32_t group);
 
-/* Rebuilds the index from the groups. */
+/* Rebuilds the index from the groups, and leaves the sets of the classes empty. */
 void group_index_derive(struct cluster *cluster);
 
 /* The groups that meet at least one of these conditions. */
