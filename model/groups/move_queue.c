@@ -82,7 +82,8 @@ uint32_t move_queue_destination(const struct cluster *cluster, uint32_t index) {
   if (group->move_destination != CLUSTER_NONE)
     return group->move_destination;
   /* Every sweep asks this for each waiting role, and most of them wait for their source. */
-  if (hardware_is_used(cluster) && !vm_migration_slot_free(cluster, group->owner))
+  if ((group->rules == 0 || hardware_is_used(cluster)) &&
+      !vm_migration_slot_free(cluster, group->owner))
     return placement_estimate_move(cluster, index);
   return placement_choose(cluster, index, PLACEMENT_MOVE);
 }

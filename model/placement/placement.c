@@ -193,7 +193,8 @@ static bool is_compatible(const struct cluster *cluster, uint32_t machine,
 }
 
 static inline struct wish wish_of(const struct cluster *cluster, uint32_t index,
-                                  enum placement_cause cause, uint32_t volumes[NODES_MAX]) {
+                                  enum placement_cause cause, bool avoids,
+                                  uint32_t volumes[NODES_MAX]) {
   uint32_t machine = group_machine(cluster, index);
   struct wish wish = {.group = index,
                       .cause = cause,
@@ -202,7 +203,7 @@ static inline struct wish wish_of(const struct cluster *cluster, uint32_t index,
                                      : CLUSTER_NONE,
                       .memory = machine == CLUSTER_NONE ? 0 : cluster_vm(cluster, machine)->memory,
                       .possible = possible_owners(cluster, index),
-                      .avoided = anti_affinity_nodes(cluster, index),
+                      .avoided = avoids ? anti_affinity_nodes(cluster, index) : 0,
                       .forbidden = anti_affinity_forbidden(cluster, index)};
   if (machine != CLUSTER_NONE)
     wish.counted = cluster_vm(cluster, machine);
@@ -215,10 +216,10 @@ static inline struct wish wish_of(const struct cluster *cluster, uint32_t index,
 
 /* Among equals the lowest ID. */
 static uint32_t choose(const struct cluster *cluster, uint32_t index, enum placement_cause cause,
-                       bool checks_hardware) {
+                       bool checks_hardware, bool avoids) {
   uint32_t best = CLUSTER_NONE, owner = cluster_group(cluster, index)->owner;
   uint32_t machine = group_machine(cluster, index), volumes[NODES_MAX];
-  const struct wish wish = wish_of(cluster, index, cause, volumes);
+  const struct wish wish = wish_of(cluster, index, cause, avoids, volumes);
   struct rating best_rating = {0};
   for (uint32_t node = 0; node < cluster->count[OBJECT_NODE]; node++) {
     if (node == owner && cause != PLACEMENT_NODE_FAILURE)
@@ -243,7 +244,7 @@ uint32_t placement_choose(const struct cluster *cluster, uint32_t index,
                           enum placement_cause cause) {
   if (cause == PLACEMENT_NODE_FAILURE && cold_start_nobody_left(cluster))
     return CLUSTER_NONE;
-  return choose(cluster, index, cause, compatibility_matters(cluster));
+  return choose(cluster, index, cause, compatibility_matters(cluster), true);
 }
 
 enum placement_fit placement_fit(const struct cluster *cluster, uint32_t index,
@@ -251,7 +252,7 @@ enum placement_fit placement_fit(const struct cluster *cluster, uint32_t index,
   uint32_t machine = group_machine(cluster, index), volumes[NODES_MAX];
   if (node == CLUSTER_NONE)
     return PLACEMENT_UNFIT;
-  const struct wish wish = wish_of(cluster, index, cause, volumes);
+  const struct wish wish = wish_of(cluster, index, cause, false, volumes);
   uint32_t class = class_of(cluster, &wish, node);
   if (class < PROMISED || (machine != CLUSTER_NONE && compatibility_matters(cluster) &&
                            !is_compatible(cluster, machine, cause, node)))
@@ -261,7 +262,7 @@ enum placement_fit placement_fit(const struct cluster *cluster, uint32_t index,
 
 bool placement_suits(const struct cluster *cluster, uint32_t index, uint32_t node, uint64_t freed) {
   uint32_t volumes[NODES_MAX];
-  struct wish wish = wish_of(cluster, index, PLACEMENT_NODE_FAILURE, volumes);
+  struct wish wish = wish_of(cluster, index, PLACEMENT_NODE_FAILURE, true, volumes);
   wish.memory -= freed < wish.memory ? freed : wish.memory;
   wish.counted = NULL;
   return class_of(cluster, &wish, node) >= APART;
@@ -281,7 +282,7 @@ uint64_t placement_failover_nodes(const struct cluster *cluster, uint32_t index)
   uint32_t machine = group_machine(cluster, index), volumes[NODES_MAX];
   if (best == CLUSTER_NONE)
     return 0;
-  const struct wish wish = wish_of(cluster, index, PLACEMENT_NODE_FAILURE, volumes);
+  const struct wish wish = wish_of(cluster, index, PLACEMENT_NODE_FAILURE, true, volumes);
   const struct rating best_rating = rate(cluster, &wish, best);
   bool checks_hardware = machine != CLUSTER_NONE && compatibility_matters(cluster);
   uint64_t nodes = UINT64_C(1) << best;
@@ -293,5 +294,6 @@ uint64_t placement_failover_nodes(const struct cluster *cluster, uint32_t index)
 }
 
 uint32_t placement_estimate_move(const struct cluster *cluster, uint32_t index) {
-  return choose(cluster, index, PLACEMENT_MOVE, false);
+  /* Only an affinity rule can refuse a move to one of the chosen nodes and allow it to another. */
+  return choose(cluster, index, PLACEMENT_MOVE, false, cluster_group(cluster, index)->rules != 0);
 }

@@ -54,8 +54,9 @@ uint32_t placement_rank(const struct group *group, uint32_t node);
 /* A node's place in the node list: the preferred owners, then the others by ID (PLC-001). */
 uint32_t placement_list_place(const struct group *group, uint32_t node);
 
-/* Like placement_choose() with PLACEMENT_MOVE, but without the compatibility check.  It is for a
- * move that cannot begin yet: it finds a node whenever that function does. */
+/* Like placement_choose() with PLACEMENT_MOVE, but without the compatibility check, and it may
+ * ignore anti-affinity that is not enforced.  It is for a move that cannot begin yet: it finds a
+ * node whenever that function does. */
 uint32_t placement_estimate_move(const struct cluster *cluster, uint32_t group);
 
 #endif
