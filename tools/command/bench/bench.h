@@ -4,6 +4,7 @@
  * where it has a yardstick (the bare queue, bare SQLite) both are measured in turn, so that their
  * ratio says something on any machine. */
 #include "sim/engine/engine.h"
+#include "sim/text/text.h"
 
 enum { BENCH_ROUNDS_MIN = 7 }; /* memory passes of a measured migration, the rest not counted */
 
@@ -55,6 +56,9 @@ void bench_add_machine(struct engine *engine, uint32_t vm, uint32_t host, uint64
  * clustered machines spread over them, the first `migrating` ones in such a way that they can
  * migrate all at once, each with at least BENCH_ROUNDS_MIN rounds.  NULL when memory is short. */
 struct engine *bench_engine(uint32_t hosts, uint32_t migrating, uint32_t idle);
+
+/* Appends the scenario of a cluster of 16 hosts, whose roles are the VMs v0, v1 and so on. */
+void bench_write_cluster(uint32_t vms, struct text *text);
 
 /* Where the next migration of a machine goes: hosts are paired. */
 uint32_t bench_peer(const struct engine *engine, uint32_t vm);

@@ -3,11 +3,11 @@
 #include "tools/command/bench/bench.h"
 #include "tools/command/subcommands.h"
 
-enum { GROWTH_HOSTS = 16, GROWTH_FEW_VMS = 100, GROWTH_ERROR_SIZE = 512 };
+enum { GROWTH_HOSTS = 16, GROWTH_FEW_VMS = 100, GROWTH_DISK_FILES = 1000, GROWTH_ERROR_SIZE = 512 };
 
 typedef void growth_writer(uint32_t size, struct text *text);
 
-static void write_growth_cluster(uint32_t vms, struct text *text) {
+void bench_write_cluster(uint32_t vms, struct text *text) {
   text_add(text, "network LAN bandwidth=10Gbit\n");
   for (unsigned host = 0; host < GROWTH_HOSTS; host++)
     text_format(text, "host H%u memory=4TiB\n", host);
@@ -22,7 +22,7 @@ static void write_growth_cluster(uint32_t vms, struct text *text) {
 }
 
 static void write_growth_drain(uint32_t vms, struct text *text) {
-  write_growth_cluster(vms, text);
+  bench_write_cluster(vms, text);
   text_add(text, "Suspend-ClusterNode H0 -Drain -Wait | Out-Null\n");
 }
 
@@ -43,7 +43,7 @@ static void write_final_checks(uint32_t vms, struct text *text) {
 }
 
 static void write_checked_moves(uint32_t moves, struct text *text) {
-  write_growth_cluster(GROWTH_FEW_VMS, text);
+  bench_write_cluster(GROWTH_FEW_VMS, text);
   for (unsigned i = 0; i < moves; i++) {
     unsigned vm = i % GROWTH_FEW_VMS;
     text_format(text, "Move-ClusterVirtualMachineRole v%u -Node H%u | Out-Null\n", vm,
@@ -53,21 +53,33 @@ static void write_checked_moves(uint32_t moves, struct text *text) {
 }
 
 static void write_overlapping_faults(uint32_t faults, struct text *text) {
-  write_growth_cluster(GROWTH_FEW_VMS, text);
+  bench_write_cluster(GROWTH_FEW_VMS, text);
   for (unsigned i = 0; i < faults; i++)
     text_format(text, "fault storage H%u slow=%u mean=1d for=6h\n", i % 4, 2 + i % 7);
   text_add(text, "advance 30d\n");
 }
 
 static void write_faults_of_all(uint32_t vms, struct text *text) {
-  write_growth_cluster(vms, text);
+  bench_write_cluster(vms, text);
   text_add(text, "fault vm * hangs mean=30d for=1h\nadvance 30d\n");
 }
 
 static void write_pipelines(uint32_t vms, struct text *text) {
-  write_growth_cluster(vms, text);
+  bench_write_cluster(vms, text);
   text_add(text, "Get-ClusterGroup v* | Get-VM | Get-ClusterGroup | Out-Null\n"
                  "Get-ClusterGroup v* | Stop-ClusterGroup | Out-Null\n");
+}
+
+static void write_disk_files(uint32_t volumes, struct text *text) {
+  bench_write_cluster(0, text);
+  for (unsigned disk = 1; disk <= volumes; disk++)
+    text_format(text, "disk %u size=40TiB\n", disk);
+  text_add(text, "Get-ClusterAvailableDisk | Add-ClusterDisk | Out-Null\n");
+  for (unsigned disk = 1; disk <= volumes; disk++)
+    text_format(text, "Add-ClusterSharedVolume \"Cluster Disk %u\" | Out-Null\n", disk);
+  for (unsigned i = 0; i < GROWTH_DISK_FILES; i++)
+    text_format(text, "New-VHD C:\\ClusterStorage\\Volume%u\\f%u.vhdx -SizeBytes 40GB | Out-Null\n",
+                i % volumes + 1, i);
 }
 
 /* Returns the size divided by the processor time, or 0 with a message on standard error. */
@@ -110,5 +122,11 @@ bool bench_growth(uint32_t shape, uint32_t size, struct bench_sample *sample) {
   size = bench_duration() < 0.1 ? size / 50 : size; /* --quick */
   sample->yardstick = run_grown(writers[shape], size / 10);
   sample->value = run_grown(writers[shape], size);
+  return sample->yardstick > 0 && sample->value > 0;
+}
+
+bool bench_disk_files(uint32_t volumes, uint32_t fewer, struct bench_sample *sample) {
+  sample->yardstick = run_grown(write_disk_files, fewer) / fewer * GROWTH_DISK_FILES;
+  sample->value = run_grown(write_disk_files, volumes) / volumes * GROWTH_DISK_FILES;
   return sample->yardstick > 0 && sample->value > 0;
 }
