@@ -71,6 +71,7 @@ static void write_pipelines(uint32_t vms, struct text *text) {
 }
 
 static void write_disk_files(uint32_t volumes, struct text *text) {
+  assert(volumes > 0);
   bench_write_cluster(0, text);
   for (unsigned disk = 1; disk <= volumes; disk++)
     text_format(text, "disk %u size=40TiB\n", disk);
