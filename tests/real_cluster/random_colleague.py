@@ -18,6 +18,7 @@ RUNS = 100
 NODES = ["N1", "N2", "N3", "N4"]
 VMS = [f"V{number}" for number in range(1, 9)]
 TOGETHER = {"V1", "V5"}  # a move of one takes the other along
+ON_VOLUME = "V8"  # it stops with the volume
 
 CLUSTER = [
     "timing setup=1s boot=1s restore=1s save=1s shutdown=1s",
@@ -28,7 +29,7 @@ CLUSTER = [
     "New-Cluster -Name PROD -Node " + ",".join(NODES),
     "Get-ClusterAvailableDisk | Add-ClusterDisk",
     'Add-ClusterSharedVolume "Cluster Disk 1"',
-    r"Move-VMStorage V8 -DestinationStoragePath C:\ClusterStorage\Volume1\V8",
+    rf"Move-VMStorage {ON_VOLUME} -DestinationStoragePath C:\ClusterStorage\Volume1\{ON_VOLUME}",
     *(f"Add-ClusterVirtualMachineRole {vm}" for vm in VMS),
     "New-ClusterAffinityRule -Name Together -RuleType SameNode",
     "Add-ClusterGroupToAffinityRule -Name Together -Groups V1,V5",
@@ -138,6 +139,7 @@ def draw_colleague(random, mine, moved):
     near = [item for item in free if item.subject in {own.subject for own in [*mine, *moved]}]
     taken = {vm for vm in VMS if owner(vm) in mine or state(vm) in mine or owner(vm) in moved}
     taken |= TOGETHER if taken & TOGETHER else set()
+    taken |= {ON_VOLUME} if VOLUME in mine else set()
     moves = [owner(vm) for vm in VMS if vm not in taken]
     return [random.choice(free), random.choice(near or free), *random.sample(moves, min(2, len(moves)))]
 
