@@ -38,6 +38,8 @@ static uint32_t text_size(const struct classes *classes, uint32_t at) {
 static bool is_in_class(const struct cluster *cluster, uint32_t group, const uint8_t *text,
                         uint32_t size) {
   struct classes classes = classes_of(cluster, group);
+  if (classes.bytes == NULL)
+    return false;
   for (uint32_t at = 0, its = 0; (its = text_size(&classes, at)) > 0; at += its)
     if (its == size && memcmp(classes.bytes + at, text, size) == 0)
       return true;

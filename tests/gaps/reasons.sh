@@ -2,7 +2,7 @@
 # Crosses the four reasons for which a run fails with an interface (docs/gaps.md); sourced after crossing.sh.
 # An interface is a function that runs the lines of the file "lines" on the cluster of "$set_up", and passes its
 # arguments on as options.
-# shellcheck disable=SC2016 # messages have backticks
+# shellcheck disable=SC2016,SC2034 # messages have backticks, and set_up is for the interfaces
 
 set_up=lab.scn
 lines() { printf '%s\n' "$@" >lines; }

@@ -4,8 +4,9 @@
 #include <string.h>
 
 static int compare_listed_values(const struct measurement *a, const struct measurement *b) {
-  const double differences[] = {strcmp(a->machine, b->machine), a->memory - b->memory,
-                                a->total - b->total, a->copy - b->copy, a->blackout - b->blackout};
+  int by_name = strcmp(a->machine, b->machine);
+  const double differences[] = {by_name, a->memory - b->memory, a->total - b->total,
+                                a->copy - b->copy, a->blackout - b->blackout};
   for (size_t i = 0; i < sizeof differences / sizeof differences[0]; i++)
     if (differences[i] != 0)
       return differences[i] < 0 ? -1 : 1;
