@@ -26,6 +26,7 @@ Describe 'Assertions' {
         Assert-Wsfcsim $Before
         { Assert-Wsfcsim $Fails } | Should -Throw -ErrorId 'AssertionFailed*'
         { Invoke-Wsfcsim $Fails -ErrorAction Stop } | Should -Throw -ErrorId 'AssertionFailed*'
+        Assert-Wsfcsim advance 2s # a fault of the first line that never happens would fail the session
         $null = Start-SimulatedCluster $cluster
         Assert-Wsfcsim $Before
         Assert-Wsfcsim $Holds | Should -BeNullOrEmpty
