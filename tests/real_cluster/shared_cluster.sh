@@ -144,6 +144,13 @@ for cause in ":Suspend-ClusterResource $volume -Force;Resume-ClusterResource $vo
   looks_like alone.txt "after '$line' and --force" DB
 done
 
+# What a move would change is the run's if the run has written it. So is the new group of a renamed role's resources.
+fresh && send '(Get-ClusterGroup WEB).DefaultOwner = 2;(Get-ClusterGroup DB).Name = "Data"'
+expect 0 "^  group 'WEB': DefaultOwner 1 -> 2$" run --allow-destructive PROD
+also "^  resource 'Virtual Machine DB': group DB -> Data$"
+also 'All of this was restored'
+but_not '^Other changes'
+
 # A role that an affinity rule has taken along returns. A disabled rule takes none along.
 rule=$(printf '%s\n' 'New-ClusterAffinityRule -Name Both -RuleType SameNode' 'Add-ClusterGroupToAffinityRule -Name Both -Groups WEB,DB')
 fresh "$rule" && send "$live"

@@ -70,9 +70,10 @@ static enum journal_power power_of(const struct target *target, const char *dest
                                                                     : POWER_SETTINGS;
 }
 
-/* The lists that contain the name of a group, a set or a resource. */
+/* The facts that can contain the name of an object. */
 #define SETTINGS_OF_A_NAME                                                                         \
-  (SETTING_FACT(FACT_NAME) | SETTING_FACT(FACT_MEMBERS) | SETTING_FACT(FACT_DEPENDENCY))
+  (SETTING_FACT(FACT_NAME) | SETTING_FACT(FACT_GROUP) | SETTING_FACT(FACT_MEMBERS) |               \
+   SETTING_FACT(FACT_DEPENDENCY))
 
 /* What a call to a resource can change of the other resources in its group. */
 #define SETTINGS_OF_A_ROLE (SETTING_FACT(FACT_GROUP) | SETTING_FACT(FACT_DEPENDENCY))

@@ -115,6 +115,11 @@ static enum run_reach reach_of(const struct evidence *evidence,
                     POWER_DESTRUCTIVE);
   if (foreign_change_is_of_renamed_group(evidence->before, evidence->now, change))
     return reach_if(over_group == POWER_DESTRUCTIVE);
+  if (change->kind == CHANGE_PROPERTY &&
+      journal_names_property(
+          journal_find_original(evidence->journal, change->before->kind, change->before->name),
+          change->is_private, change->property))
+    return REACH_CERTAIN;
   if (is_state && was_switched_by_others(evidence, group))
     return REACH_NONE;
   if (is_state || (is_fact && change->fact == FACT_OWNER) ||
