@@ -285,7 +285,8 @@ bool estate_fit(struct estate *estate) {
   if (hostless > 0 && !estate->options->vms_only)
     text_format(&estate->notes, "%zu VM%s placed on the hosts with the most free memory%s\n",
                 hostless, hostless == 1 ? " was" : "s were",
-                hostless < estate->machine_count || estate->options->place
+                hostless < estate->machine_count || estate->options->place ||
+                        estate->options->has_buttons
                     ? ""
                     : "; if a column has their hosts, name it with --column HEADER=host");
   if (without > 0 && !estate->options->anyway) {

@@ -55,22 +55,44 @@ static const struct listed_machine *find_machine(const struct estate_row *row,
   return found;
 }
 
-static bool role_has_failed(const struct estate_row *row) {
-  char word[PLANNER_VALUE_ROOM];
+/* ConvertTo-Json writes the number of ClusterGroupState, and 2 is not a VM's Running.  Unknown (-1)
+ * and Pending say nothing about the VM. */
+static void read_role_state(const struct estate_row *row, char word[PLANNER_VALUE_ROOM]) {
+  static const char *const names[] = {"Online", "Offline", "Failed", "PartialOnline", "Pending"};
+  uint64_t number = 0;
   estate_field(row, FIELD_STATE, word);
-  return cell_word_is(WORD_FAILED, word);
+  if (count_read(word, &number) && number < sizeof names / sizeof names[0])
+    memcpy(word, names[number], strlen(names[number]) + 1);
+  if (strcmp(word, "-1") == 0 || object_name_is(word, "Pending"))
+    word[0] = '\0';
+}
+
+/* Returns ESTATE_UNSAID if the state does not tell.  With `is_needed`, an unknown one is a fault.
+ */
+static uint64_t role_power(const struct estate_row *row, bool is_needed) {
+  char word[PLANNER_VALUE_ROOM];
+  uint64_t power = ESTATE_UNSAID;
+  read_role_state(row, word);
+  if (word[0] != '\0' && !cell_word_find(WORD_STATE, word, &power) && is_needed)
+    estate_unknown_word(row->reading, estate_cell_of(row, FIELD_STATE),
+                        "a state such as Online, Offline or Failed");
+  return power;
+}
+
+static bool role_is(const struct estate_row *row, enum word_kind kind) {
+  char word[PLANNER_VALUE_ROOM];
+  read_role_state(row, word);
+  return cell_word_is(kind, word);
 }
 
 /* Get-VM cannot list the VMs of a host that is down. */
 static void take_role_without_machine(const struct estate_row *row, const char *name,
                                       bool is_machine, struct group_remarks *remarks) {
   struct estate *estate = row->reading->estate;
-  uint64_t power = MACHINE_RUNNING;
   string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
   if (is_machine && !estate_lists_name(&estate->left_out, name)) {
-    (void)estate_word(row, FIELD_STATE, WORD_STATE, &power);
-    estate_leave_out(estate, name, power == MACHINE_OFF, role_has_failed(row));
-  } else if (is_machine && estate_failed_role_counts(estate, role_has_failed(row)) &&
+    estate_leave_out(estate, name, role_power(row, true) == MACHINE_OFF, role_is(row, WORD_FAILED));
+  } else if (is_machine && estate_failed_role_counts(estate, role_is(row, WORD_FAILED)) &&
              !estate_lists_name(&estate->left_out_running, name)) {
     string_list_add(&estate->left_out_running, name);
   }
@@ -81,27 +103,24 @@ static void compare_with_machine(const struct estate_row *row,
                                  const struct listed_machine *listed) {
   const struct stated_fact *clustered = facts_find(&listed->facts, FIELD_CLUSTERED);
   const struct stated_fact *state = facts_find(&listed->facts, FIELD_STATE);
-  char word[PLANNER_VALUE_ROOM];
-  uint64_t power = ESTATE_UNSAID;
-  estate_field(row, FIELD_STATE, word);
+  uint64_t power = role_power(row, false);
   if (clustered != NULL && clustered->value == 0)
     estate_disagree(row->reading, clustered->cell, estate_cell_of(row, FIELD_NAME), listed->name);
-  if (state != NULL && !count_read(word, &power) && !cell_word_is(WORD_PARTIAL, word) &&
-      cell_word_find(WORD_STATE, word, &power) && power != ESTATE_UNSAID &&
+  if (state != NULL && !role_is(row, WORD_PARTIAL) && power != ESTATE_UNSAID &&
       (power == MACHINE_OFF) != (state->value == MACHINE_OFF))
     estate_disagree(row->reading, state->cell, estate_cell_of(row, FIELD_STATE), listed->name);
 }
 
 static struct stated_facts read_role(const struct estate_row *row, bool needs_state) {
   struct stated_facts facts = {0};
-  uint64_t power = ESTATE_UNSAID, priority = ESTATE_UNSAID, failback = ESTATE_UNSAID;
+  uint64_t priority = ESTATE_UNSAID, failback = ESTATE_UNSAID;
   uint64_t threshold = ESTATE_UNSAID, period = ESTATE_UNSAID;
   char owner[PLANNER_VALUE_ROOM];
   estate_field(row, FIELD_HOST, owner);
   host_name_shorten(owner);
   facts_add(&facts, row, FIELD_HOST, owner[0] == '\0' ? ESTATE_UNSAID : object_name_hash(owner));
-  if (needs_state && estate_word(row, FIELD_STATE, WORD_STATE, &power))
-    facts_add(&facts, row, FIELD_STATE, power);
+  if (needs_state)
+    facts_add(&facts, row, FIELD_STATE, role_power(row, true));
   (void)estate_word(row, FIELD_PRIORITY, WORD_PRIORITY, &priority);
   (void)estate_word(row, FIELD_FAILBACK, WORD_FAILBACK, &failback);
   (void)estate_count(row, FIELD_THRESHOLD, UINT32_MAX, &threshold);
@@ -126,16 +145,13 @@ static void read_shown_type(const struct estate_row *row, char type[PLANNER_VALU
 static bool judge_role_without_type(const struct estate_row *row, const char *name,
                                     struct group_remarks *remarks) {
   const struct estate *estate = row->reading->estate;
-  char type[PLANNER_VALUE_ROOM] = "", state[PLANNER_VALUE_ROOM];
-  uint64_t power = MACHINE_RUNNING;
+  char type[PLANNER_VALUE_ROOM] = "";
   read_shown_type(row, type);
-  if (header_contains(type, "virtu") || estate_failed_role_counts(estate, role_has_failed(row)))
+  if (header_contains(type, "virtu") ||
+      estate_failed_role_counts(estate, role_is(row, WORD_FAILED)))
     return true;
-  estate_field(row, FIELD_STATE, state);
-  if (!count_read(state, &(uint64_t){0}))
-    (void)cell_word_find(WORD_STATE, state, &power);
-  if (type[0] == '\0' && power != MACHINE_OFF && !header_contains(name, NAMES_OF_CORE_GROUPS) &&
-      !estate_lists_name(&estate->left_out, name))
+  if (type[0] == '\0' && role_power(row, false) != MACHINE_OFF &&
+      !header_contains(name, NAMES_OF_CORE_GROUPS) && !estate_lists_name(&estate->left_out, name))
     string_list_add(&remarks->of_unknown_type, name);
   return false;
 }
@@ -165,7 +181,7 @@ static void take_group(const struct estate_row *row, struct listed_role *roles,
   if (facts_find(&role->facts, FIELD_HOST) == NULL)
     role->row = *row;
   facts_join(&role->facts, &facts, ROUNDING_UP);
-  machine->has_failed = machine->has_failed || role_has_failed(row);
+  machine->has_failed = machine->has_failed || role_is(row, WORD_FAILED);
 }
 
 static void take_owner(const struct estate_row *row, struct estate_machine *machine,
@@ -213,7 +229,7 @@ static void apply_roles(struct estate_reading *reading, const struct listed_role
       string_list_add(&without_role, machine->name);
     }
   }
-  estate_guess_about_names(reading->estate, GUESSED_NO_ROLE, &without_role);
+  estate_guess_about_names(reading->estate, GUESSED_NO_ROLE, &without_role, ESTATE_NAMES_USUAL);
   string_list_free(&without_role);
 }
 
@@ -226,6 +242,7 @@ bool estate_take_groups(struct estate_reading *reading) {
   struct listed_role *roles = calloc(estate->machine_count + 1, sizeof *roles);
   if (roles == NULL)
     return estate_fail(estate, "out of memory");
+  const struct estate_row first = row;
   do
     take_group(&row, roles, &remarks);
   while (estate_next_row(&row, ROWS_GROUPS));
@@ -237,7 +254,7 @@ bool estate_take_groups(struct estate_reading *reading) {
   estate->guesses[GUESSED_OWNER] = estate_note_names(
       estate, "roles whose owner differs from the host in the VM file (that host is used)",
       &remarks.elsewhere);
-  estate_guess_about_names(estate, GUESSED_UNLISTED, &remarks.of_unknown_type);
+  estate_doubt_unlisted(&first, &remarks.of_unknown_type);
   string_list_free(&remarks.of_unknown_type);
   string_list_free(&remarks.others);
   string_list_free(&remarks.without_machine);

@@ -249,7 +249,7 @@ bool estate_take_machines(struct estate_reading *reading) {
   ok = ok && name_machines_apart(reading, &remarks);
   if (estate->machine_count == 0 && estate->left_out.items.used > 0 &&
       estate_next_row(&row, ROWS_MACHINES))
-    (void)estate_wrong(&row, estate_has(&row, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED,
+    (void)estate_wrong(&row, estate_size_field(row.source),
                        "expected the VM's memory; for VMs that are off, export MemoryStartup too");
   estate_note_names(estate,
                     "VMs left out because the files give no memory size (for VMs that are off, "

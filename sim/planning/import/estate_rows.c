@@ -68,21 +68,18 @@ bool estate_row_tells_more(const struct estate_row *row, const struct estate_row
                                row->source->file->column_count > other->source->file->column_count);
 }
 
-uint64_t estate_table_bit(const struct estate_row *row) {
-  return UINT64_C(1) << (row->source - row->reading->sources) % 64;
+uint64_t estate_table_bit(const struct estate_source *source) {
+  return UINT64_C(1) << source->number % 64;
+}
+
+enum estate_field estate_size_field(const struct estate_source *source) {
+  return estate_columns_have(&source->columns, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED;
 }
 
 size_t estate_count_rows(const struct estate_reading *reading, enum estate_rows rows) {
   size_t count = 0;
   for (size_t i = 0; i < reading->estate->file_count; i++)
     count += reading->sources[i].columns.rows == rows ? reading->sources[i].file->row_count : 0;
-  return count;
-}
-
-size_t estate_rows_read(const struct estate_source *source) {
-  size_t count = 0;
-  for (size_t row = 0; source->use == TABLE_READ && row < source->file->row_count; row++)
-    count += !source->skipped[row];
   return count;
 }
 

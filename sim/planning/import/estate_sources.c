@@ -1,6 +1,5 @@
 /* Decides in which units each file is read, and explains in the notes what is read. */
-#include "sim/planning/import/estate_rows.h"
-#include "sim/planning/import/given_meanings.h"
+#include "sim/planning/import/list_questions.h"
 #include <string.h>
 
 /* Of a table that is read.  It may list many clusters, or each disk of a VM. */
@@ -31,7 +30,7 @@ static void note_sizes(struct estate *estate, const struct estate_source *source
 static void note_columns(struct estate *estate, const struct estate_source *source) {
   const struct planner_file *file = source->file;
   struct string_list used = {0}, ignored = {0};
-  size_t count = estate_rows_read(source);
+  size_t count = source->listed_rows;
   for (size_t column = 0; column < file->column_count; column++)
     if (file->format->column(file, column)[0] != '\0')
       string_list_add(estate_field_in(source, column) != FIELD_NONE ? &used : &ignored,
@@ -107,6 +106,21 @@ static struct size_column plausible_sizes(const struct estate_source *source,
   return sizes;
 }
 
+/* Frees `problem`. */
+static void refuse_sizes(struct estate *estate, const struct estate_source *source,
+                         enum estate_field field, struct text *problem) {
+  const enum size_unit *units = source->sizes[field].possible;
+  struct list_question question = {estate, units[0] != UNIT_NONE ? TOPIC_UNIT : TOPIC_ERROR,
+                                   .table = source->file, .text = *problem};
+  text_format(&question.title, "Which unit has the column '%s'?", column_name(source, field));
+  for (size_t i = 0; i < 2 && units[0] != UNIT_NONE; i++)
+    list_offer_column(&question, i == 0 ? ", or use " : " or ",
+                      (enum list_answer)(LIST_BYTES + units[i]),
+                      source->columns.field[field].column);
+  list_refuse(&question);
+  *problem = (struct text){0};
+}
+
 static bool find_units(struct estate *estate, struct estate_source *source) {
   bool ok = true;
   for (unsigned i = FIELD_MEMORY; i <= FIELD_RESERVE; i++) {
@@ -129,7 +143,7 @@ static bool find_units(struct estate *estate, struct estate_source *source) {
       text_format(&estate->notes, "%s; the column is ignored\n", text_get(&problem));
       column->column = COLUMN_NONE;
     } else {
-      estate_blame(estate, source->file, text_get(&problem));
+      refuse_sizes(estate, source, field, &problem);
       ok = false;
     }
     text_free(&problem);
@@ -147,8 +161,22 @@ static bool refuse_long_table(struct estate *estate, const struct planner_file *
   return false;
 }
 
+static bool understand_table(struct estate_reading *reading, struct estate_source *source) {
+  if (!estate_find_rivals(source))
+    return estate_fail(reading->estate, "out of memory");
+  bool ok = !estate_columns_have(&source->columns, estate_size_field(source)) ||
+            estate_skip_summaries(reading, source);
+  if (ok)
+    skip_templates(reading, source);
+  for (size_t row = 0; row < source->file->row_count; row++)
+    source->listed_rows += !source->skipped[row];
+  note_columns(reading->estate, source);
+  return ok && find_units(reading->estate, source);
+}
+
 bool estate_understand_files(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
+  size_t counts[ROWS_COUNT] = {0};
   bool ok = estate_find_kinds(reading);
   note_ignored(estate);
   given_warn_of_unused(&estate->options->columns, &estate->options->tables, estate->files,
@@ -159,15 +187,12 @@ bool estate_understand_files(struct estate_reading *reading) {
       continue;
     if (source->file->row_count > ESTATE_ROWS_MAX)
       return refuse_long_table(estate, source->file);
-    if (!estate_find_rivals(source))
-      return estate_fail(estate, "out of memory");
+    source->number = counts[source->columns.rows]++;
     estate->files[i].element = rows_are[source->columns.rows];
-    if (estate_columns_have(&source->columns, FIELD_MEMORY) ||
-        estate_columns_have(&source->columns, FIELD_ASSIGNED))
-      estate_skip_summaries(reading, source);
-    skip_templates(reading, source);
-    note_columns(estate, source);
-    ok = find_units(estate, source) && ok;
   }
+  ok = estate_apply_given_rows(reading) && ok;
+  for (size_t i = 0; i < estate->file_count; i++)
+    if (reading->sources[i].use == TABLE_READ)
+      ok = understand_table(reading, &reading->sources[i]) && ok;
   return ok;
 }

@@ -29,7 +29,7 @@ void estate_list_tables(struct estate *estate, const struct estate_source *sourc
     json_put_string(json, "file", file->origin != NULL ? file->origin : file->path);
     json_put_string(json, "element", file->element);
     json_put_string(json, "ignored", file->ignored);
-    json_put_number(json, "rows", estate_rows_read(&sources[i]));
+    json_put_number(json, "rows", sources[i].listed_rows);
     json_begin_array(json, "errors");
     for (const char *line = NULL; (line = string_list_next(&file->errors, line)) != NULL;)
       json_put_string(json, NULL, line);

@@ -1,0 +1,281 @@
+/* Rule 5: finds the figures that are not read, and may contradict a positive verdict. */
+#include "sim/planning/import/host_rows.h"
+#include "sim/planning/import/list_questions.h"
+#include "sim/planning/import/table_signs.h"
+#include "sim/planning/tables/header.h"
+#include <string.h>
+
+/* Parts of headers, as for header_contains(). */
+#define HEADERS_OF_QUANTITY                                                                        \
+  "quantit qty instances instancecount replicas copies menge stuck cantidad aantal vmcount "       \
+  "servercount ofvm vms$ servers$ ^count$ ^anzahl$ ^amount$ ^number$ ^units$"
+#define HEADERS_OF_USABLE "usable useable nutzbar utilisable effective forvm furvm"
+#define HEADERS_OF_MEMORY                                                                          \
+  "memor memoir arbeitsspeicher geheugen ^mem ^ram ram$ ramgb rammb ramtb vram"
+#define HEADERS_OF_USE  "usage used belegt utilise"
+#define HEADERS_OF_FREE "free frei avail verfug disponible libre remain"
+#define HEADERS_OF_NO_SIZE                                                                         \
+  "% percent slot speed hz type peak average avg min " HEADERS_OF_USE " " HEADERS_OF_FREE
+
+/* --- roles and resources without their VM --- */
+
+void estate_doubt_unlisted(const struct estate_row *row, struct string_list *names) {
+  struct list_question question = {row->reading->estate, TOPIC_FIGURE, .table = row->source->file};
+  bool is_one = estate_write_names(names, ESTATE_NAMES_USUAL, &question.text) == 1;
+  const char *first = string_list_next(names, NULL);
+  if (first == NULL)
+    return;
+  text_format(&question.title, "Is %s a VM that the lists lack?", first);
+  text_format(&question.text,
+              " %s among the roles or resources but in no list of VMs, and so not counted",
+              is_one ? "is" : "are");
+  list_offer_row(&question, " (", LIST_NO_FIGURE, 0, first);
+  list_advise(&question, is_one ? " ignores it)" : " ignores one)");
+  list_doubt(&question);
+}
+
+/* Returns the VM of a resource with the default name of Windows or SCVMM, or NULL. */
+static const char *machine_of_resource(const char *name) {
+  static const char *const beginnings[] = {"Virtual Machine ", "SCVMM "};
+  for (size_t i = 0; i < sizeof beginnings / sizeof beginnings[0]; i++) {
+    size_t length = strlen(beginnings[i]);
+    if (strncmp(name, beginnings[i], length) == 0 &&
+        !header_contains(name + length,
+                         "^configuration configuration$ ^clusterwmi$ ^replicationbroker"))
+      return name + length;
+  }
+  return NULL;
+}
+
+/* A resource on another host belongs to another cluster. */
+static void doubt_resources(struct estate_row row) {
+  struct estate_reading *reading = row.reading;
+  struct string_list unlisted = {0};
+  for (; row.index < row.source->file->row_count; row.index++) {
+    char name[PLANNER_VALUE_ROOM], owner[PLANNER_VALUE_ROOM];
+    estate_field(&row, FIELD_NAME, name);
+    estate_field(&row, FIELD_HOST, owner);
+    const char *machine = machine_of_resource(name);
+    if (machine != NULL && name_index_find(&reading->machine_names, machine) == NAME_INDEX_NONE &&
+        estate_given_machine(reading, machine) != GIVEN_ROW_NOTHING &&
+        (!estate_has(&row, FIELD_HOST) ||
+         estate_find_host(reading->estate, owner) != NAME_INDEX_NONE))
+      string_list_add(&unlisted, machine);
+  }
+  estate_doubt_unlisted(&row, &unlisted);
+  string_list_free(&unlisted);
+}
+
+/* --- totals --- */
+
+static void doubt_total(const struct estate_row *row, uint64_t total, uint64_t sum) {
+  struct list_question question = {row->reading->estate, TOPIC_FIGURE, .table = row->source->file};
+  char name[PLANNER_VALUE_ROOM];
+  estate_field(row, FIELD_NAME, name);
+  text_add(&question.title, "Does the list lack VMs that its total has?");
+  text_format(&question.text, "the total in %s exceeds the sum of its rows (",
+              question.table->path);
+  size_write_range(total, total, &question.text);
+  text_add(&question.text, " against ");
+  size_write_range(sum, sum, &question.text);
+  text_add(&question.text, "), so VMs may be missing");
+  list_offer_row(&question, " (", LIST_NO_FIGURE, row->index, name);
+  list_advise(&question, " ignores it)");
+  list_doubt(&question);
+}
+
+/* Spreadsheets keep the total of a list that was filtered or cut.  The rows of a total are those
+ * directly above it, or else all. */
+static void doubt_totals(struct estate_row row) {
+  const struct estate_source *source = row.source;
+  enum estate_field field = estate_size_field(source);
+  uint64_t all = 0, above = 0;
+  size_t first = 0, end = source->file->row_count;
+  while (first < end && source->kinds[first] != ROW_TOTAL)
+    first++;
+  for (row.index = 0; first < end && row.index < end; row.index++)
+    all += source->kinds[row.index] <= ROW_BARE ? estate_optional_size(&row, field, 0) : 0;
+  for (row.index = 0; first < end && row.index < end; row.index++) {
+    enum row_kind kind = source->kinds[row.index];
+    uint64_t size = estate_optional_size(&row, field, 0), sum = above > 0 ? above : all;
+    if (kind == ROW_TOTAL && size > sum + sum / 50 && !facts_sizes_agree(size, all) &&
+        estate_given_row(&row, FIELD_NAME) != GIVEN_ROW_NOTHING) {
+      doubt_total(&row, size, sum);
+      return;
+    }
+    above = row_kind_is_total(kind) ? 0 : above + size;
+  }
+}
+
+/* --- what hosts report --- */
+
+static double listed_mebibytes(const struct estate *estate) {
+  double listed = 0;
+  for (size_t i = 0; i < estate->machine_count; i++)
+    listed += (double)(estate->machines[i].memory >> 20);
+  return listed;
+}
+
+/* The MiB of VMs that a host's use proves.  ESXi and vSAN themselves can use a quarter. */
+static double mebibytes_of_machines(uint64_t memory, double used_share) {
+  return (used_share - 0.25) * (double)(memory >> 20);
+}
+
+static void doubt_report(struct estate *estate, struct estate_cell cell) {
+  const struct planner_file *file = cell.source->file;
+  struct list_question question = {estate, TOPIC_FIGURE, .table = file};
+  text_add(&question.title, "Does the list lack VMs that the hosts have?");
+  text_format(
+      &question.text,
+      "the hosts' column '%s' shows more than the listed VMs explain, so VMs may be missing",
+      file->format->column(file, cell.column));
+  list_offer_column(&question, " (", LIST_NO_COLUMN, cell.column);
+  list_advise(&question, " ignores it)");
+  list_doubt(&question);
+}
+
+/* What the hosts report in one kind of column. */
+struct host_report {
+  double sum;
+  struct estate_cell cell; /* one that has a part of it */
+};
+
+static void add_to_report(struct host_report *report, const struct estate_row *row,
+                          enum estate_field field, double amount) {
+  report->sum += amount;
+  if (amount > 0)
+    report->cell = estate_cell_of(row, field);
+}
+
+/* A filtered list of VMs has less than the hosts report.  The margins allow for VMs that were
+ * created during the export. */
+static void doubt_known_reports(struct estate_reading *reading) {
+  struct estate *estate = reading->estate;
+  struct host_report assigned = {0}, used = {0}, vms = {0};
+  double listed = listed_mebibytes(estate), percent = 0;
+  for (size_t i = 0; i < reading->host_count; i++) {
+    const struct estate_row *row = &reading->hosts[i].row;
+    char value[PLANNER_VALUE_ROOM];
+    if (row->source->columns.rows != ROWS_HOSTS)
+      continue;
+    add_to_report(&vms, row, FIELD_VM_COUNT, (double)estate_optional_number(row, FIELD_VM_COUNT));
+    add_to_report(&assigned, row, FIELD_VM_MEBIBYTES,
+                  (double)estate_optional_number(row, FIELD_VM_MEBIBYTES));
+    estate_field(row, FIELD_DEMAND_PERCENT, value);
+    if (percent_read(value, 100, &percent))
+      add_to_report(
+          &used, row, FIELD_DEMAND_PERCENT,
+          mebibytes_of_machines(estate_optional_size(row, FIELD_MEMORY, 0), percent / 100));
+  }
+  if (assigned.sum > 1.1 * listed)
+    doubt_report(estate, assigned.cell);
+  else if (used.sum > listed)
+    doubt_report(estate, used.cell);
+  else if (assigned.sum <= 0 && vms.sum > 1.1 * (double)estate->machine_count)
+    doubt_report(estate, vms.cell);
+}
+
+/* Whether a column of used or free memory shows more than the listed VMs explain. */
+static bool shows_more_use(struct estate_row row, size_t column, bool is_free) {
+  const struct estate_source *source = row.source;
+  const struct header header = header_letters(source->file->format->column(source->file, column));
+  struct size_reading sizes = source->sizes[FIELD_MEMORY];
+  double used = 0;
+  if (header_last_unit(&header) != 0)
+    sizes.unit = size_unit_of(header_last_unit(&header));
+  else if (sizes.unit == UNIT_BYTES && strcmp(header.letters, "availablememory") == 0)
+    sizes.unit = UNIT_MIB; /* SCVMM */
+  for (; row.index < source->file->row_count; row.index++) {
+    char cell[PLANNER_VALUE_ROOM];
+    uint64_t memory = estate_optional_size(&row, FIELD_MEMORY, 0), stated = 0;
+    planner_file_value(source->file, row.index, column, cell);
+    if (!source->skipped[row.index] && size_read(cell, &sizes, &stated) == NULL && stated > 0 &&
+        stated <= memory)
+      used += mebibytes_of_machines(memory,
+                                    (double)(is_free ? memory - stated : stated) / (double)memory);
+  }
+  return used > listed_mebibytes(row.reading->estate);
+}
+
+/* --- columns --- */
+
+enum figure { FIGURE_NONE, FIGURE_OTHER, FIGURE_MEMORY, FIGURE_USE, FIGURE_SETTLED };
+
+static enum figure figure_of_header(const struct estate_row *row, const char *header) {
+  const struct estate_options *options = row->reading->estate->options;
+  const struct estate_column *memory = &row->source->columns.field[FIELD_MEMORY];
+  bool is_memory = header_contains(header, HEADERS_OF_MEMORY);
+  bool is_size =
+      is_memory && !row->source->is_export && !header_contains(header, HEADERS_OF_NO_SIZE);
+  /* The user has then said which column has the memory. */
+  enum figure of_size =
+      memory->column != COLUMN_NONE && memory->rank == 0 ? FIGURE_SETTLED : FIGURE_MEMORY;
+  if (row->source->columns.rows == ROWS_MACHINES) {
+    if (header_contains(header, HEADERS_OF_QUANTITY))
+      return FIGURE_OTHER;
+    return is_size && !header_contains(header, "host node reserv") ? of_size : FIGURE_NONE;
+  }
+  if (header_contains(header, "max " HEADERS_OF_LABELS " " HEADERS_OF_PROCESSORS))
+    return is_memory ? FIGURE_SETTLED : FIGURE_NONE;
+  if (header_contains(header, "reserv"))
+    return estate_has(row, FIELD_RESERVE) || options->reserve != NULL ? FIGURE_NONE
+           : estate_has_new_hosts(options)                            ? FIGURE_SETTLED
+                                                                      : FIGURE_OTHER;
+  if (is_size || header_contains(header, HEADERS_OF_USABLE))
+    return estate_has_new_hosts(options) ? FIGURE_SETTLED : of_size;
+  return is_memory && header_contains(header, HEADERS_OF_USE " " HEADERS_OF_FREE) &&
+                 !header_contains(header, "% percent slot")
+             ? FIGURE_USE
+             : FIGURE_NONE;
+}
+
+bool estate_column_is_unread(const struct estate_source *source, size_t column) {
+  const struct estate_columns *columns = &source->columns;
+  /* Without a sign of Dynamic Memory, a maximum has no effect. */
+  bool is_idle = column == columns->field[FIELD_MAXIMUM].column && !columns->has_startup &&
+                 !estate_columns_have(columns, FIELD_DYNAMIC);
+  return (is_idle || estate_field_in(source, column) == FIELD_NONE) &&
+         !given_meaning_exists(source->file, column);
+}
+
+bool estate_column_has_figures(const struct estate_row *row, size_t column) {
+  const struct planner_file *file = row->source->file;
+  return figure_of_header(row, file->format->column(file, column)) != FIGURE_NONE &&
+         estate_look_at_cells(row->source, column).has_figure;
+}
+
+static void doubt_column(const struct estate_row *row, size_t column) {
+  const struct planner_file *file = row->source->file;
+  const char *header = file->format->column(file, column);
+  enum figure figure = figure_of_header(row, header);
+  if (figure == FIGURE_USE &&
+      shows_more_use(*row, column, header_contains(header, HEADERS_OF_FREE)))
+    doubt_report(row->reading->estate, (struct estate_cell){row->source, 0, column});
+  if (figure == FIGURE_USE || figure == FIGURE_SETTLED)
+    return;
+  struct list_question question = {row->reading->estate, TOPIC_FIGURE, .table = file};
+  text_format(&question.title, "Does the column '%s' matter?", header);
+  text_format(&question.text, "the figures in the column '%s' are not counted", header);
+  list_offer_column(&question, " (", LIST_NO_COLUMN, column);
+  list_advise(&question, " ignores them");
+  if (figure == FIGURE_MEMORY)
+    list_offer_column(&question, ", and ", LIST_MEMORY, column);
+  list_advise(&question, figure == FIGURE_MEMORY ? " uses them)" : ")");
+  list_doubt(&question);
+}
+
+void estate_doubt_figures(struct estate_reading *reading) {
+  for (size_t i = 0; i < reading->estate->file_count; i++) {
+    const struct estate_source *source = &reading->sources[i];
+    const struct estate_row row = {reading, source, 0};
+    if (source->use == TABLE_OF_OTHERS)
+      doubt_resources(row);
+    else if (source->columns.rows == ROWS_MACHINES)
+      doubt_totals(row);
+    for (size_t column = 0;
+         source->columns.rows <= ROWS_HOSTS && column < source->file->column_count; column++)
+      if (estate_column_is_unread(source, column) && estate_column_has_figures(&row, column))
+        doubt_column(&row, column);
+  }
+  doubt_known_reports(reading);
+}
