@@ -21,8 +21,6 @@ Test(file_text, what_is_decoded) {
       {BYTES("\xFE\xFF\0x\0\xF6\x20\xAC\xD8\x3D\xDE\0"), "x\u00F6\u20AC\U0001F600", false},
       {BYTES("R\xE9seau"), "R\u00E9seau", true},
       {BYTES("\x80\x96\x80\x96\xFF"), "\u20AC\u2013\u20AC\u2013\u00FF", true},
-      /* Windows PowerShell's Add-Content after Out-File -Encoding UTF8. */
-      {BYTES("\xEF\xBB\xBFName\r\nM\xFCnchen"), "Name\r\nM\u00FCnchen", true},
   };
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
     struct file_text text;
@@ -30,6 +28,26 @@ Test(file_text, what_is_decoded) {
     cr_expect_str_eq(text.bytes, rows[i].text, "row %zu", i);
     check_row(i, text.size == strlen(rows[i].text));
     check_row(i, text.is_windows_1252 == rows[i].is_windows_1252);
+    free(text.bytes);
+  }
+}
+
+Test(file_text, a_mark_of_utf8_excludes_windows_1252) {
+  static const struct {
+    const char *bytes, *text;
+    size_t line;
+  } rows[] = {
+      /* Windows PowerShell's Add-Content after Out-File -Encoding UTF8. */
+      {"\xEF\xBB\xBFName\r\nM\xFCnchen", "Name\r\nM?nchen", 2},
+      {"\xEF\xBB\xBF\x81\n\xFC", "?\n?", 1},
+      {"\xEF\xBB\xBFName\rK\u00F6ln\rcut \xE2\x82", "Name\rK\u00F6ln\rcut ??", 3},
+  };
+  for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+    struct file_text text;
+    const char *problem = file_text_decode(rows[i].bytes, strlen(rows[i].bytes), &text);
+    check_row(i, problem != NULL && strcmp(problem, FILE_TEXT_DAMAGED) == 0);
+    check_row(i, text.damaged_line == rows[i].line && !text.is_windows_1252);
+    cr_expect_str_eq(text.bytes, rows[i].text, "row %zu", i);
     free(text.bytes);
   }
 }

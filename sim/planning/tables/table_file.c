@@ -52,12 +52,12 @@ static const char *advice_on_text(const struct table_file *file) {
 
 bool table_file_read(const char *path, struct table_file *file, char *error, size_t room) {
   char problem[WHOLE_FILE_PROBLEM_ROOM];
+  struct file_text text = {0};
   *file = (struct table_file){0};
   file->bytes = whole_file_read(path, FILE_TEXT_BYTES_MAX, &file->size, problem);
   const char *advice = file->bytes == NULL ? problem : advice_on_bytes(path, file);
   file->is_workbook = advice == NULL && (begins(file, "PK\x03\x04") || begins(file, "PK\x05\x06"));
   if (advice == NULL && !file->is_workbook) {
-    struct file_text text;
     advice = file_text_decode(file->bytes, file->size, &text);
     free(file->bytes);
     *file = (struct table_file){
@@ -66,7 +66,7 @@ bool table_file_read(const char *path, struct table_file *file, char *error, siz
   }
   if (advice == NULL)
     return true;
-  (void)snprintf(error, room, "%s: %s", path, advice);
+  file_text_describe(path, text.damaged_line, advice, error, room);
   free(file->bytes);
   file->bytes = NULL;
   return false;

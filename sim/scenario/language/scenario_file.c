@@ -12,10 +12,7 @@
 #include <string.h>
 
 static bool wrong(char *error, size_t room, const char *path, size_t line, const char *what) {
-  if (line > 0)
-    snprintf(error, room, "%s:%zu: %s", path, line, what);
-  else
-    snprintf(error, room, "%s: %s", path, what);
+  file_text_describe(path, line, what, error, room);
   return false;
 }
 
@@ -98,7 +95,7 @@ static bool parse_commands(const char *path, const char *bytes, size_t size, siz
   *file = (struct scenario_file){
       .bytes = text.bytes, .size = text.size, .is_windows_1252 = text.is_windows_1252};
   if (problem != NULL)
-    return wrong(error, room, path, 0, problem);
+    return wrong(error, room, path, text.damaged_line, problem);
   text_mend_line_ends(file->bytes);
   size_t own_lines = 0;
   for (line.end = 0; next_line(file->bytes, file->size, line.end, &line); own_lines++)

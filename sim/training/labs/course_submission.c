@@ -32,7 +32,7 @@ bool course_submission_begin(const char *trainee, size_t labs, struct text *text
 
 void course_submission_add(const char *trainee, const char *bytes, size_t size, struct text *text) {
   struct text own = {0};
-  submission_decode(bytes, size, &own);
+  submission_decode(bytes, size, &own, NULL);
   text_add(text, "\n");
   for (const char *line = text_get(&own); *line != '\0'; line = after_line(line))
     if (line_begins_with(line, "trainee:"))
@@ -98,7 +98,8 @@ static size_t read_number(struct course_reader *reader, const char *key, const c
 
 bool course_reader_open(struct course_reader *reader, const char *bytes, size_t size) {
   *reader = (struct course_reader){.rest = ""};
-  submission_decode(bytes, size, &reader->text);
+  size_t damaged_line = 0;
+  const char *problem = submission_decode(bytes, size, &reader->text, &damaged_line);
   for (size_t i = 0; i < reader->text.used; i++) /* a NUL byte would hide the labs after it */
     if (reader->text.bytes[i] == '\0')
       reader->text.bytes[i] = '?';
@@ -106,6 +107,8 @@ bool course_reader_open(struct course_reader *reader, const char *bytes, size_t 
   skip_to_beginning(reader);
   if (!line_begins_with(reader->rest, COURSE_SUBMISSION_PREFIX))
     return false;
+  if (damaged_line > 0) /* the other labs are still graded */
+    report(reader, damaged_line, problem);
   if (read_number(reader, COURSE_SUBMISSION_PREFIX, "expected the version of the format") >
       COURSE_FORMAT_VERSION) {
     report(reader, reader->line, "this format needs a newer version of wsfcsim");

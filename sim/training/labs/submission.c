@@ -151,9 +151,12 @@ static void restore_blanks(struct text *text) {
   text->used = kept;
 }
 
-const char *submission_decode(const char *bytes, size_t size, struct text *text) {
+const char *submission_decode(const char *bytes, size_t size, struct text *text,
+                              size_t *damaged_line) {
   struct file_text decoded;
   const char *problem = file_text_decode(bytes, size, &decoded);
+  if (damaged_line != NULL)
+    *damaged_line = decoded.damaged_line;
   text->failed = decoded.bytes == NULL;
   if (text->failed)
     return problem;
@@ -166,7 +169,7 @@ const char *submission_decode(const char *bytes, size_t size, struct text *text)
 void submission_restate_help(const char *bytes, size_t size, struct lab_help help,
                              struct text *text) {
   struct text own = {0};
-  submission_decode(bytes, size, &own);
+  submission_decode(bytes, size, &own, NULL);
   const char *start = text_get(&own), *first = strstr(start, "\nhints:");
   const char *last = first != NULL ? strstr(first, "\nsolution shown:") : NULL;
   if (last != NULL) {
@@ -364,9 +367,12 @@ bool submission_parse_part(const char *bytes, size_t size, size_t lines_before,
   *submission = (struct submission){.count = 0};
   if (size > SUBMISSION_FILE_MAX)
     return fail(error, "the file is larger than %d MiB", SUBMISSION_FILE_MAX >> 20);
-  const char *problem = submission_decode(bytes, size, &text);
+  size_t damaged_line = 0;
+  const char *problem = submission_decode(bytes, size, &text, &damaged_line);
   submission->bytes = text.bytes;
-  /* Damage after the beginning ends the text, which is then reported as cut off. */
+  if (damaged_line > 0)
+    return fail(error, "line %zu: %s", lines_before + damaged_line, problem);
+  /* Other damage after the beginning ends the text, which is then reported as cut off. */
   if (problem != NULL && !begins_like_submission(text_get(&text)))
     return fail(error, "not a submission: %s", problem);
   if (text.used == 0)

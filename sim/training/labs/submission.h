@@ -83,8 +83,10 @@ void submission_free(struct submission *submission);
 bool submission_parse_part(const char *bytes, size_t size, size_t lines_before,
                            struct submission *submission, char error[LAB_ERROR_SIZE]);
 
-/* Like file_text_decode(), and undoes what mail programs do to blanks. `text` must be empty. */
-const char *submission_decode(const char *bytes, size_t size, struct text *text);
+/* Like file_text_decode(), and undoes what mail programs do to blanks. `text` must be empty.
+ * `damaged_line` may be NULL; see struct file_text. */
+const char *submission_decode(const char *bytes, size_t size, struct text *text,
+                              size_t *damaged_line);
 
 /* Returns false and sets `error` if the name is empty or too long. */
 bool submission_takes_trainee(const char *trainee, char error[LAB_ERROR_SIZE]);

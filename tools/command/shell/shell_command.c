@@ -151,7 +151,7 @@ static bool read_line(struct text *line) {
 /* A script ends at its first mistake. */
 static int run_pipe(struct shell *shell) {
   struct text line = {0};
-  bool ok = true;
+  bool ok = true, is_marked = false; /* the mark in the first line holds for all others */
   while (ok && !shell->over && read_line(&line)) {
     bool is_too_long = line.used > SCENARIO_BYTES_MAX;
     shell->line++;
@@ -159,10 +159,13 @@ static int run_pipe(struct shell *shell) {
       line.bytes[--line.used] = '\0';
     struct file_text text;
     const char *problem = file_text_decode(text_get(&line), line.used, &text);
+    is_marked = is_marked || file_text_has_utf8_mark(text_get(&line), line.used);
     if (strlen(text_get(&line)) != line.used)
       problem = "a NUL byte, as in UTF-16: a script on standard input is UTF-8 or Windows-1252";
     else if (is_too_long)
       problem = "expected a line of at most 16 MiB";
+    else if (is_marked && text.is_windows_1252)
+      problem = FILE_TEXT_DAMAGED;
     ok = problem != NULL ? shell_say(shell, false, "", "%s", problem)
                          : typed_text_add(shell->typed, text.bytes, true);
     free(text.bytes);
