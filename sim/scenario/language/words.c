@@ -198,7 +198,7 @@ static const char *take_hash_table(const char *start, char *out, size_t room) {
 
 /* --- lines --- */
 
-enum { LINE_BYTES_MAX = WORDS_TEXT_MAX / 2, SHORT_LIST_BYTES = 32 };
+enum { SHORT_LIST_BYTES = 32 };
 static const char too_long[] = "a command line has at most 2048 characters",
                   too_many[] = "a command has at most 64 words";
 
@@ -292,7 +292,7 @@ static const char *split_line(const char *line, const char *command, struct word
       return table ? "a { is not closed" : "a quotation mark is not closed";
     words->count -= *out == '\0' && !word->quoted; /* a list's bracket between blanks */
     out += strlen(out) + 1;
-    if (leaves_lists && out - words->text > LINE_BYTES_MAX)
+    if (leaves_lists && out - words->text > WORDS_LINE_BYTES_MAX)
       return too_long;
     p = end;
   }
@@ -305,8 +305,9 @@ const char *words_split(const char *line, struct words *words, size_t *column) {
   const char *command = after_null_assignment(line);
   words->drops_result = command != line;
   /* Every word adds at most its NUL, so a line of this length fits. */
-  const char *problem =
-      strlen(line) > LINE_BYTES_MAX ? too_long : split_line(line, command, words, column, false);
+  const char *problem = strlen(line) > WORDS_LINE_BYTES_MAX
+                            ? too_long
+                            : split_line(line, command, words, column, false);
   /* Only cmdlets can read long lists. */
   if (words_is_limit(problem) && *command >= 'A' && *command <= 'Z' &&
       command[strcspn(command, " -")] == '-')

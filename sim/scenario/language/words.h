@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-enum { WORDS_MAX = 64, WORDS_TEXT_MAX = 4096 };
+enum { WORDS_MAX = 64, WORDS_TEXT_MAX = 4096, WORDS_LINE_BYTES_MAX = WORDS_TEXT_MAX / 2 };
 
 struct word {
   const char *text;
