@@ -71,17 +71,40 @@ static void add_remedies(const struct cluster_report *report, struct string_list
   text_free(&before);
 }
 
-static const char *say_nothing(const struct cluster_report *report, bool is_busy,
+/* Returns false if the input has no open doubt. */
+static bool say_open_doubts(const struct cluster_report *report, struct string_list *lines) {
+  struct string_list doubts = {0};
+  for (size_t i = 0; i < QUESTION_COUNT; i++) {
+    const struct string_list *own = &report->answers[i].verdict.open_doubts;
+    for (const char *doubt = NULL; (doubt = string_list_next(own, doubt)) != NULL;)
+      wording_add_once(&doubts, doubt);
+  }
+  size_t count = wording_list_length(&doubts);
+  if (count > 0)
+    verdict_add(lines, "First answer the open question%s.", count > 1 ? "s" : "");
+  for (const char *doubt = NULL; (doubt = string_list_next(&doubts, doubt)) != NULL;) {
+    struct text detail = {0};
+    text_add(&detail, " ");
+    wording_sentence(&detail, doubt);
+    verdict_take(lines, &detail);
+  }
+  lines->items.failed = lines->items.failed || doubts.items.failed;
+  string_list_free(&doubts);
+  return count > 0;
+}
+
+/* `withholds_pass`: the report says something else in place of "Nothing." */
+static const char *say_nothing(const struct cluster_report *report, bool withholds_pass,
                                bool has_repairs) {
-  bool open = false, missing = false, negative = false, doubtful = false;
+  bool pending = false, missing = false, negative = false, doubtful = false;
   for (size_t i = 0; i < QUESTION_COUNT; i++) {
     const struct report_answer *answer = &report->answers[i];
-    open = open || answer->state == ANSWER_PENDING;
+    pending = pending || answer->state == ANSWER_PENDING;
     missing = missing || answer->state == ANSWER_MISSING;
     negative = negative || (answer->verdict.negative && i != QUESTION_HEADROOM);
     doubtful = doubtful || verdict_mark(&answer->verdict) == MARK_CAUTION;
   }
-  if (open || missing)
+  if (pending || missing)
     return missing ? "Correct the input: not every question has an answer."
                    : "Not every question has been answered yet.";
   if (has_repairs)
@@ -89,7 +112,7 @@ static const char *say_nothing(const struct cluster_report *report, bool is_busy
   if (negative)
     return "Look into the problems in the summary: no command and no number of hosts was found "
            "that ends them.";
-  if (is_busy || report->hypervisor != NULL) /* a move is never nothing */
+  if (withholds_pass || report->hypervisor != NULL) /* a move is never nothing */
     return NULL;
   if (report->answers[QUESTION_HEADROOM].verdict.negative)
     return "Nothing, as long as no VM is added.";
@@ -131,21 +154,23 @@ static bool say_processor_load(const struct report_answer *answer, struct string
   return percent > 0;
 }
 
-void cluster_report_actions(const struct cluster_report *report, struct string_list *lines) {
+/* What to do if the input is right.  With an open doubt, nothing in it may read as a pass. */
+static void add_steps(const struct cluster_report *report, bool has_open_doubts,
+                      struct string_list *lines) {
   const struct report_answer *lose = &report->answers[QUESTION_LOSE];
   for (size_t i = 0; i < QUESTION_COUNT && lines->items.used == 0; i++)
     add_action(&report->answers[i].verdict.actions[ACTION_REPAIR], "", &(struct string_list){0},
                lines);
   size_t repairs = lines->items.used;
   bool is_busy = !lose->verdict.negative && say_processor_load(lose, lines);
-  if (!is_busy)
+  if (!is_busy && !has_open_doubts)
     say_that_vms_fit(report, lines);
   size_t introduction = lines->items.used;
   add_remedies(report, lines);
   if (lines->items.used > repairs && report->answers[QUESTION_HEADROOM].verdict.negative &&
       !report->answers[QUESTION_LOSE].verdict.negative)
     string_list_add(lines, " That leaves no headroom, so plan for growth if you expect any.");
-  const char *nothing = say_nothing(report, is_busy, repairs > 0);
+  const char *nothing = say_nothing(report, is_busy || has_open_doubts, repairs > 0);
   if (lines->items.used == introduction && nothing != NULL)
     string_list_add(lines, nothing);
   if (lose->verdict.negative) /* the remedies for memory may not be enough */
@@ -157,6 +182,17 @@ void cluster_report_actions(const struct cluster_report *report, struct string_l
     string_list_add(lines, conversion_settings);
   if (report->hypervisor != NULL && report->hosts > 0 && strcmp(report->hypervisor, "VMware") == 0)
     string_list_add(lines, vmware_storage);
+}
+
+void cluster_report_actions(const struct cluster_report *report, struct string_list *lines) {
+  struct string_list steps = {0};
+  bool has_open_doubts = say_open_doubts(report, lines);
+  add_steps(report, has_open_doubts, &steps);
+  if (has_open_doubts && steps.items.used > 0)
+    string_list_add(lines, " The answer can change what follows.");
+  text_add_n(&lines->items, text_get(&steps.items), steps.items.used);
+  lines->items.failed = lines->items.failed || steps.items.failed;
+  string_list_free(&steps);
 }
 
 void cluster_report_assumptions(const struct cluster_report *report, struct string_list *rows) {
@@ -185,12 +221,22 @@ static double badness(const struct cluster_report *report) {
   bool negative = false;
   for (size_t i = 0; i < QUESTION_COUNT; i++)
     negative = negative || report->answers[i].verdict.negative;
-  int rank = lose->verdict.negative ? 3 : lose->state == ANSWER_MISSING ? 2 : negative;
+  bool is_unknown = lose->state == ANSWER_MISSING || verdict_is_conditional(&lose->verdict);
+  int rank = lose->verdict.negative ? 3 : is_unknown ? 2 : negative;
   return rank + report->load / (1 + report->load);
 }
 
+static const char *survival_word(const struct report_answer *lose) {
+  static const char *const words[] = {[MARK_OK] = "yes",
+                                      [MARK_CAUTION] = "yes, with caution",
+                                      [MARK_NOT_CHECKED] = "not checked",
+                                      [MARK_PROBLEM] = "no"};
+  if (lose->state != ANSWER_FOUND)
+    return lose->state == ANSWER_PENDING ? "-" : "no answer";
+  return words[verdict_mark(&lose->verdict)];
+}
+
 static void add_comparison(const struct cluster_report *report, struct string_list *cells) {
-  const struct report_answer *lose = &report->answers[QUESTION_LOSE];
   const struct verdict *size = &report->answers[QUESTION_SIZE].verdict;
   const struct verdict *headroom = &report->answers[QUESTION_HEADROOM].verdict;
   uint64_t needed = verdict_find_value(size, "hosts", 0),
@@ -204,11 +250,7 @@ static void add_comparison(const struct cluster_report *report, struct string_li
     string_list_add(cells, "-");
     string_list_add(cells, "-");
   }
-  string_list_add(cells, lose->state == ANSWER_PENDING             ? "-"
-                         : lose->state == ANSWER_MISSING           ? "no answer"
-                         : lose->verdict.negative                  ? "no"
-                         : verdict_mark(&lose->verdict) == MARK_OK ? "yes"
-                                                                   : "yes, with caution");
+  string_list_add(cells, survival_word(&report->answers[QUESTION_LOSE]));
   if (needed > report->hosts &&
       verdict_find_value(size, "hosts_after_migrations", needed) <= report->hosts)
     verdict_add(cells, "%" PRIu32 ", after live migrations", report->hosts);

@@ -15,6 +15,7 @@ enum { NAME_CHARACTERS_MAX = 34, SERIES_MAX = 8, TICKS_MAX = 8 };
 static const char *const colours[] = {
     [CHART_BLUE] = "#0072B2", [CHART_LIGHT] = "#56B4E9", [CHART_RED] = "#D55E00",
     [CHART_GREY] = "#CCD2D9", [CHART_GREEN] = "#009E73", [CHART_ORANGE] = "#E69F00"};
+#define PURPLE "#CC79A7"
 
 struct row {
   const char *name, *label;
@@ -22,6 +23,7 @@ struct row {
 };
 
 struct drawing {
+  enum chart_palette palette;
   struct chart_mark head;
   struct row *rows;
   size_t row_count, series_count;
@@ -30,6 +32,11 @@ struct drawing {
   unsigned ticks;
   double left, top, scale, row_height;
 };
+
+static const char *colour_of(const struct drawing *drawing, enum chart_colour colour) {
+  return colour == CHART_GREEN && drawing->palette == PALETTE_WITHOUT_GREEN ? PURPLE
+                                                                            : colours[colour];
+}
 
 static double width_of(const char *text) {
   size_t count = utf8_length(text);
@@ -112,7 +119,7 @@ static void draw_frame(const struct drawing *drawing, struct text *svg) {
   double bottom = y_of(drawing, drawing->row_count), x = drawing->left;
   for (size_t i = 0; drawing->series_count > 1 && i < drawing->series_count; i++) {
     text_format(svg, "<rect x=\"%.1f\" y=\"5\" width=\"10\" height=\"10\" fill=\"%s\"/>", x,
-                colours[drawing->series[i].colour]);
+                colour_of(drawing, drawing->series[i].colour));
     draw_text(svg, x + 14, 10, "start", drawing->series[i].name);
     x += 14 + width_of(drawing->series[i].name);
   }
@@ -139,7 +146,7 @@ static void draw_mark(const struct drawing *drawing, const struct chart_mark *ma
   if (mark->type == CHART_BAR && mark->to > mark->from)
     text_format(svg, "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" fill=\"%s\"/>",
                 x_of(drawing, mark->from), y + height / 8, (mark->to - mark->from) * drawing->scale,
-                height * 3 / 4, colours[mark->colour]);
+                height * 3 / 4, colour_of(drawing, mark->colour));
   else if (mark->type == CHART_RANGE)
     text_format(svg, "<path d=\"M%.1f %.1fH%.1f\" stroke=\"#000\" stroke-width=\"2\"/>",
                 x_of(drawing, mark->from), y + height / 2, x_of(drawing, mark->to));
@@ -168,12 +175,13 @@ static void draw(const struct drawing *drawing, const struct text *charts, size_
   text_add(html, "</svg>\n</figure>\n");
 }
 
-bool report_chart_write(const struct text *charts, size_t *at, struct text *html) {
+bool report_chart_write(const struct text *charts, size_t *at, enum chart_palette palette,
+                        struct text *html) {
   struct chart_mark mark;
   size_t count = 0;
   if (!chart_read(charts, at, &mark))
     return false;
-  struct drawing drawing = {.head = mark};
+  struct drawing drawing = {.palette = palette, .head = mark};
   size_t first = *at;
   while (chart_read(charts, at, &mark) && mark.type != CHART_END)
     count++;

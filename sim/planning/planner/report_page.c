@@ -60,18 +60,20 @@ static void write_header(const struct report *report, const char *title, const c
 
 static void write_single_answer(const struct report *report, struct text *html) {
   const struct report_answer *answer = report->clusters->answers;
-  struct text line = {0};
+  struct text line = {0}, cautions = {0};
   write_header(report, text_get(&answer->verdict.question), text_get(&answer->verdict.cluster),
                html);
-  verdict_first_line(&answer->verdict, &line);
+  verdict_say_answer(&answer->verdict, &line);
+  verdict_say_cautions(&answer->verdict, &cautions);
   text_format(html, "<section class=\"answer\" id=\"answer-1\">\n<p class=\"verdict %s\">",
               style_of(answer));
-  quoted_xml(html, text_get(&answer->verdict.headline));
-  if (line.used > answer->verdict.headline.used)
-    report_element(html, "span class=\"caution\"", line.bytes + answer->verdict.headline.used);
+  quoted_xml(html, text_get(&line));
+  if (cautions.used > 0)
+    report_element(html, "span class=\"caution\"", text_get(&cautions));
   text_format(html, "</p>\n%s</section>\n", text_get(&answer->html));
-  html->failed = html->failed || line.failed;
+  html->failed = html->failed || line.failed || cautions.failed;
   text_free(&line);
+  text_free(&cautions);
 }
 
 static bool has_caution(const struct report_answer *answer, const char *caution) {
@@ -102,19 +104,16 @@ static void write_references(const struct cluster_report *cluster,
   text_free(&numbers);
 }
 
-/* A doubt is a clause, which becomes a sentence.  It may begin with a name, which keeps its case.
- */
 static void write_cautions(const struct string_list *cautions, struct text *html) {
   text_add(html,
            cautions->items.used > 0 ? "<div class=\"cautions\"><h3>Cautions</h3>\n<ol>\n" : "");
   for (const char *caution = NULL; (caution = string_list_next(cautions, caution)) != NULL;) {
-    size_t letters = strspn(caution, "abcdefghijklmnopqrstuvwxyz");
-    bool is_word = letters > 0 && caution[letters] == ' ';
-    text_add(html, "<li>");
-    if (is_word)
-      text_format(html, "%c", caution[0] - 'a' + 'A');
-    quoted_xml(html, caution + is_word);
-    text_add(html, caution[0] != '\0' && strchr(caution, '\0')[-1] == '.' ? "</li>\n" : ".</li>\n");
+    struct text sentence = {0};
+    wording_sentence(&sentence, caution);
+    report_element(html, "li", text_get(&sentence));
+    text_add(html, "\n");
+    html->failed = html->failed || sentence.failed;
+    text_free(&sentence);
   }
   text_add(html, cautions->items.used > 0 ? "</ol></div>\n" : "");
   html->failed = html->failed || cautions->items.failed;
@@ -143,6 +142,8 @@ static void write_summary_row(const struct cluster_report *cluster, size_t index
   text_add(html, ">");
   quoted_xml(html, text_get(&answer->verdict.question));
   text_add(html, answer->state == ANSWER_MISSING ? "</a><p class=\"reason\">" : "</a><p>");
+  if (verdict_is_conditional(&answer->verdict)) /* "What to do" has the question */
+    text_add(html, "Only " VERDICT_CONDITION ": ");
   quoted_xml(html, answer->state == ANSWER_PENDING ? "This has not been calculated."
                    : repeats_error(cluster, index) ? "For the same reason as above."
                                                    : text_get(&answer->verdict.headline));

@@ -1,4 +1,5 @@
 #include "sim/planning/whatif/guess_answer.h"
+#include "sim/planning/whatif/verdict.h"
 #include "sim/planning/whatif/wording.h"
 #include <inttypes.h>
 #include <math.h>
@@ -327,7 +328,9 @@ bool guess_answer_print(const struct findings *findings, struct text *text) {
       string_list_add(&same, guess_label(findings->study, (enum guess_kind)kind).text);
   free(arms);
   if (same.items.used > 0) {
-    text_format(text, "Sensitivity: the %s holds at half and double the assumed ",
+    bool is_conditional = findings->verdict != NULL && verdict_is_conditional(findings->verdict);
+    text_format(text, "Sensitivity: %sthe %s holds at half and double the assumed ",
+                is_conditional ? VERDICT_CONDITION ", " : "",
                 has_one_trial(findings) ? "result" : measure_label(findings->study->measures[0]));
     wording_names(text, &same, GUESS_KINDS);
     text_add(text, ".\n");

@@ -79,17 +79,35 @@ static void say_omissions(const struct study *study, struct string_list *sentenc
   free(running);
 }
 
-void study_cautions_find(const struct study *study, struct string_list *sentences) {
+/* Adds a sentence for each open doubt, or else for each of the other doubts. */
+static void say_doubts(const struct study *study, bool open, struct string_list *sentences) {
   struct text sentence = {0};
-  if (study->omission_count > 0)
-    say_omissions(study, sentences);
   for (size_t i = 0; i < study->doubt_count; i++) {
+    if ((study->doubts[i].kind == DOUBT_OPEN) != open)
+      continue;
     text_clear(&sentence);
-    text_format(&sentence, "%s.", study->doubts[i].clause);
+    text_format(&sentence, "%s%s.", open ? "the results are not checked: " : "",
+                study->doubts[i].clause);
     wording_add_once(sentences, text_get(&sentence));
     sentences->items.failed = sentences->items.failed || sentence.failed;
   }
   text_free(&sentence);
+}
+
+void study_cautions_print_open(const struct study *study, const char *before, struct text *text) {
+  struct string_list sentences = {0};
+  say_doubts(study, true, &sentences);
+  for (const char *one = NULL; (one = string_list_next(&sentences, one)) != NULL;)
+    text_format(text, "%s%s\n", before, one);
+  text->failed = text->failed || sentences.items.failed;
+  string_list_free(&sentences);
+}
+
+void study_cautions_find(const struct study *study, struct string_list *sentences) {
+  say_doubts(study, true, sentences);
+  if (study->omission_count > 0)
+    say_omissions(study, sentences);
+  say_doubts(study, false, sentences);
   if (study->busy_processors > 0)
     verdict_add(
         sentences,

@@ -13,6 +13,10 @@ bool study_omission_is_void(const struct study_omission *omission, const struct 
  * question.  If it omits VMs, this builds its arms. */
 void study_cautions_find(const struct study *study, struct string_list *sentences);
 
+/* Appends a line for each open doubt, for a command that gives no verdict.  Each begins with
+ * `before`. */
+void study_cautions_print_open(const struct study *study, const char *before, struct text *text);
+
 /* Appends a clause that names these settings as ignored.  The set must not be empty. */
 void study_cautions_name_ignored(struct difference_set settings, struct text *clause);
 

@@ -86,6 +86,15 @@ struct phrase wording_exact_size(uint64_t bytes) {
   return phrase;
 }
 
+void wording_sentence(struct text *text, const char *clause) {
+  size_t letters = strspn(clause, "abcdefghijklmnopqrstuvwxyz");
+  bool is_word = letters > 0 && clause[letters] == ' ';
+  if (is_word)
+    text_format(text, "%c", clause[0] - 'a' + 'A');
+  text_add(text, clause + is_word);
+  text_add(text, clause[0] != '\0' && strchr(clause, '\0')[-1] == '.' ? "" : ".");
+}
+
 size_t wording_list_length(const struct string_list *list) {
   size_t count = 0;
   for (const char *item = NULL; (item = string_list_next(list, item)) != NULL;)

@@ -25,6 +25,9 @@ struct phrase wording_disk_size(uint64_t bytes);
 /* A size as the scenario language reads it, without rounding: "64GiB". */
 struct phrase wording_exact_size(uint64_t bytes);
 
+/* Appends a clause as a sentence.  A name at its beginning keeps its case. */
+void wording_sentence(struct text *text, const char *clause);
+
 size_t wording_list_length(const struct string_list *list);
 bool wording_list_has(const struct string_list *list, const char *name);
 

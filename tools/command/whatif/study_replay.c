@@ -1,6 +1,7 @@
 #include "tools/command/whatif/study_replay.h"
 #include "sim/planning/whatif/answer.h"
 #include "sim/planning/whatif/caveats.h"
+#include "sim/planning/whatif/study_cautions.h"
 #include "sim/planning/whatif/wording.h"
 #include "tools/command/common/terminal_text.h"
 #include "tools/command/subcommands.h"
@@ -81,6 +82,7 @@ int study_replay(const struct study_order *order, const struct study *study) {
             findings_run(&findings, &only, &guarded, error, sizeof error);
   if (ok && result->outages.count > 0)
     qsort(result->outages.rows, result->outages.count, sizeof *result->outages.rows, by_beginning);
+  study_cautions_print_open(study, "Warning: ", &text);
   for (size_t arm = 0; ok && arm < study->arm_count; arm++)
     if (study_trial_completed(result, arm, 0))
       put_arm(result, arm, order->replayed, &text);

@@ -64,8 +64,8 @@ static const struct command_option trial_option_table[] = {
      .expected = "a file, such as planner.html",
      .help = "Writes the planner page: one HTML file that answers all questions in a browser."},
     {"--check", OPTION_FLAG(struct whatif, order.check),
-     .help = "Exits with 1 if the verdict is negative, for scheduled jobs. Except with --all, "
-             "exits with 3 if it is Not checked."},
+     .help = "Exits with 1 if the verdict is negative, and with 3 if it is Not checked, for "
+             "scheduled jobs. With --all, missing data for --mobility does not count."},
     {"--trials", OPTION_QUANTITY("N", struct whatif, order.trials), .least = 1, .most = TRIALS_MAX,
      .help = "Number of trials (default 200 for a study with random faults)."},
     {"--precision", "POINTS", read_precision, OPTION_FIELD(struct whatif, order.precision, double),

@@ -188,6 +188,9 @@ static void say_mobility_verdict(const struct scan *scan, const struct study *st
     say_problems(scan, verdict, text);
   else if (scan->nodes == 0)
     text_add(text, "No VM can live-migrate, because no node is up.");
+  else if (verdict->unchecked && verdict_is_conditional(verdict)) /* it begins with "Not checked" */
+    text_add(text, "Every running VM has another node with enough memory, but the processor "
+                   "models, switches and local files are unknown.");
   else if (verdict->unchecked)
     text_add(text, "Not checked: the processor models, switches and local files are unknown. "
                    "Every running VM has another node with enough memory.");
