@@ -1,4 +1,5 @@
 #include "tools/command/rehearse/rehearsed_cluster.h"
+#include "sim/planning/whatif/study_cautions.h"
 #include "sim/scenario/language/saved_lines.h"
 #include "sim/scenario/world_line.h"
 #include "sim/testing/rehearsal/rehearsal_cluster.h"
@@ -8,6 +9,8 @@
 #include <string.h>
 
 #define RESTART_PENDING_LINE "updates * restart-pending"
+
+enum { STUDY_ERROR_SIZE = 1024 };
 
 /* --- building it --- */
 
@@ -69,10 +72,29 @@ static bool add_management_computer(struct rehearse_settings *settings,
   return apply_option(cluster, "--management-computer", line);
 }
 
+/* An open doubt is only a warning, because a rehearsal judges the command and not the cluster. */
+static bool build_from_files(struct question_cluster *cluster, const struct short_question *asked) {
+  struct study study;
+  struct text lines = {0};
+  char error[STUDY_ERROR_SIZE];
+  if (!question_cluster_read(cluster, asked))
+    return false;
+  text_format(&lines, "%s%shorizon 1h\n", text_get(&cluster->commands),
+              text_get(&cluster->settings));
+  bool ok = study_take("the cluster", &lines, &study, error, sizeof error);
+  if (ok)
+    study_cautions_print_open(&study, "warning: ", &cluster->notes);
+  else
+    text_add(&cluster->error, error);
+  study_free(&study);
+  text_free(&lines);
+  return ok;
+}
+
 bool rehearsed_cluster_build(struct rehearse_settings *settings, struct question_cluster *cluster,
                              struct text *sentence) {
   if (settings->asked.file_count == 0 ? !build_built_in(cluster, settings, sentence)
-                                      : !question_cluster_read(cluster, &settings->asked))
+                                      : !build_from_files(cluster, &settings->asked))
     return false;
   const char *problem = rehearsal_examine(cluster->world, &cluster->notes);
   if (problem != NULL)
