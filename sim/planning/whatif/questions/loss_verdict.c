@@ -17,6 +17,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define PROVED_CLAIM "the memory is enough in any order of placement."
+
 enum { NAMES_IN_CELL = 3, NAMES_IN_LINE = 8, ROWS_UNFOLDED = 20, MINUTE = 60000000 };
 
 struct loss_row {
@@ -376,7 +378,9 @@ static void explain(const struct variant *variant) {
   if (variant->results[SURVIVAL_SOME_ORDERS] > 0)
     warn_of_order(variant);
   if (worst == SURVIVAL_PROVED && !variant->compared && variant->tested == sets->combinations)
-    wording_add_once(&verdict->notes, "Proved: the memory is enough in any order of placement.");
+    wording_add_once(&verdict->notes, verdict_has_open_doubts(verdict)
+                                          ? "Proved, " VERDICT_CONDITION ": " PROVED_CLAIM
+                                          : "Proved: " PROVED_CLAIM);
   if (variant->tested > sets->count)
     verdict_add(
         &verdict->notes,
