@@ -1,6 +1,7 @@
 #include "sim/planning/planner/report_subject.h"
 #include "model/state/node_set.h"
 #include "sim/planning/whatif/questions/changes.h"
+#include "sim/text/characters.h"
 #include <inttypes.h>
 
 #define ONE 4294967296.0 /* in Q32.32 */
@@ -38,18 +39,41 @@ static void write_given_memory(const struct question_cluster *input, int change,
               wording_size(input->given_memory).text);
 }
 
-static void write_heading(const struct report_subject *subject, const struct planning *sized,
-                          int change, struct cluster_report *report) {
+/* Returns false and appends nothing unless several clusters of an inventory are chosen. */
+static bool write_merger(const struct question_cluster *input, const struct given_names *chosen,
+                         struct text *text) {
+  struct string_list names = {0};
+  for (size_t i = 0; input->is_inventory && i < chosen->count; i++) {
+    size_t first = 0;
+    while (!utf8_same_name(chosen->name[first], chosen->name[i]))
+      first++;
+    if (first == i)
+      string_list_add(&names, chosen->name[i]);
+  }
+  bool is_merger = wording_list_length(&names) > 1;
+  if (is_merger) {
+    wording_names(text, &names, SIZE_MAX);
+    text_add(text, " merged into one cluster");
+  }
+  text->failed = text->failed || names.items.failed;
+  string_list_free(&names);
+  return is_merger;
+}
+
+static void write_heading(const struct report_subject *subject, const struct short_question *asked,
+                          const struct planning *sized, int change, struct cluster_report *report) {
   const struct cluster *cluster = world_cluster(subject->cluster->world);
   struct text *text = &report->heading;
   struct phrase hosts = wording_count(report->hosts, sized != NULL ? "new host" : "host");
   text_clear(text);
-  capacity_name(report->name != NULL ? report->name : cluster_name(cluster, OBJECT_CLUSTER, 0),
-                text);
+  bool is_merger = write_merger(&subject->input, &asked->estate.clusters, text);
+  if (!is_merger)
+    capacity_name(report->name != NULL ? report->name : cluster_name(cluster, OBJECT_CLUSTER, 0),
+                  text);
   if (sized != NULL)
     text_format(text, " on %s with %s", hosts.text, wording_size(sized->request.memory).text);
   else
-    text_format(text, " with %s%s", change == 0 ? "today's " : "", hosts.text);
+    text_format(text, " with %s%s", change == 0 && !is_merger ? "today's " : "", hosts.text);
   if (change != 0)
     text_format(text, ", %d %s than %s", change > 0 ? change : -change,
                 change > 0 ? "more" : "fewer", sized != NULL ? "needed" : "today");
@@ -150,7 +174,7 @@ bool report_subject_build(struct report_subject *subject, const struct short_que
   capacity.memory = capacity_of(cluster, capacity_nodes(cluster)).memory;
   report->hosts = node_set_count(capacity_nodes(cluster));
   report->load = capacity.memory > 0 ? (double)capacity.used / (double)capacity.memory : 0;
-  write_heading(subject, sized, change, report);
+  write_heading(subject, asked, sized, change, report);
   write_premises(&subject->input, capacity, &request, &report->premises);
   if (report->name == NULL) /* else the table of clusters has them */
     cluster_report_say_standalone(report, " ", &report->premises);
