@@ -48,10 +48,24 @@ static void add_action(const struct string_list *action, const char *before,
   }
 }
 
+/* AutoBalancerMode has one value, and the lowest serves every question.  Returns the first verdict
+ * that needs it, or NULL. */
+static const struct verdict *find_balancing(const struct cluster_report *report) {
+  const struct verdict *lowest = NULL;
+  for (size_t i = 0; i < QUESTION_COUNT; i++) {
+    const struct verdict *verdict = &report->answers[i].verdict;
+    if (verdict_has_action(verdict, ACTION_BALANCING) &&
+        (lowest == NULL || verdict->balancer_mode < lowest->balancer_mode))
+      lowest = verdict;
+  }
+  return lowest;
+}
+
 /* The actions of each question, with their alternatives. */
 static void add_remedies(const struct cluster_report *report, struct string_list *lines) {
   struct text before = {0};
   struct string_list earlier = {0}; /* the lines of the questions above */
+  const struct verdict *balancing = find_balancing(report);
   bool has_alternative = false;
   for (size_t i = 0; i < QUESTION_COUNT; i++) {
     const struct string_list *actions = report->answers[i].verdict.actions;
@@ -65,6 +79,8 @@ static void add_remedies(const struct cluster_report *report, struct string_list
       add_action(&actions[kind], has_alternative ? "Or " : text_get(&before), &earlier, lines);
       has_alternative = has_alternative || actions[kind].items.used > 0;
     }
+    if (&report->answers[i].verdict == balancing)
+      add_action(&actions[ACTION_BALANCING], has_alternative ? "Also " : "", &earlier, lines);
     add_action(&actions[ACTION_FIRST], has_alternative ? "Also " : "", &earlier, lines);
   }
   string_list_free(&earlier);
@@ -136,10 +152,8 @@ static void say_that_vms_fit(const struct cluster_report *report, struct string_
     verdict_add(lines, "Use these hosts%s.",
                 report->overcommitted
                     ? ", but spread the VMs so that no host's memory is overcommitted"
-                : lose->verdict.undone_by_balancing ||
-                        report->answers[QUESTION_PATCH].verdict.undone_by_balancing
-                    ? ", but limit Hyper-V's automatic load balancing"
-                    : ": the VMs fit without overcommitted memory");
+                : find_balancing(report) != NULL ? ", but limit Hyper-V's automatic load balancing"
+                                                 : ": the VMs fit without overcommitted memory");
 }
 
 /* Returns false if the processors of this answer's hosts can carry the load in the files. */

@@ -74,7 +74,10 @@ static const struct balancer_setting *doubt_unless_lasting(const struct idle_day
                                                            struct verdict *verdict) {
   bool lasts = verdict->without_remedy || lasts_a_day(day, "", harm);
   const struct balancer_setting *setting = lasts ? NULL : find_balancer_setting(day);
-  if (setting != NULL)
+  if (setting != NULL && verdict->of_all) /* that report gives the advice once, as an action */
+    verdict_doubt(verdict, "within a day, automatic load balancing moves VMs so that %s%s",
+                  text_get(harm), variant);
+  else if (setting != NULL)
     verdict_doubt(verdict,
                   "within a day, automatic load balancing moves VMs so that %s%s (set "
                   "AutoBalancerMode to %u to prevent that)",
@@ -96,9 +99,9 @@ void idle_day_doubt(const struct idle_day *day, const char *variant, struct verd
 void idle_day_caution(const struct idle_day *day, const char *variant, struct verdict *verdict) {
   struct text harm = {0};
   const struct balancer_setting *setting = doubt_unless_lasting(day, variant, &harm, verdict);
-  struct string_list *action = &verdict->actions[ACTION_FIRST];
+  struct string_list *action = &verdict->actions[ACTION_BALANCING];
   if (setting != NULL && action->items.used == 0) {
-    verdict->undone_by_balancing = true;
+    verdict->balancer_mode = setting->mode;
     verdict_add(action, "set AutoBalancerMode to %u, or load balancing moves VMs so that %s%s",
                 setting->mode, text_get(&harm), variant);
     if (!verdict->converted)

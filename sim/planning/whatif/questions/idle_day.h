@@ -21,7 +21,7 @@ void idle_day_advise(const struct idle_day *day, struct verdict *verdict);
  * empty, or a phrase such as " with 5 hosts". */
 void idle_day_doubt(const struct idle_day *day, const char *variant, struct verdict *verdict);
 
-/* For the cluster that the user has asked about: also makes the setting an action. */
+/* For the cluster that the user has, or is advised to get: also makes the setting an action. */
 void idle_day_caution(const struct idle_day *day, const char *variant, struct verdict *verdict);
 
 #endif

@@ -172,9 +172,12 @@ static void doubt_balancing(const struct sizing *sizing, const struct size_candi
     (void)snprintf(with, sizeof with, " with %" PRIu32 " hosts", hosts);
   else if (!sizing_is_new(sizing) && verdict->of_all)
     return;
-  idle_day_doubt(&(struct idle_day){candidate->problem.sandbox, candidate->ready, "", "",
-                                    remedy_survives_later, &candidate->sets},
-                 with, verdict);
+  const struct idle_day day = {candidate->problem.sandbox, candidate->ready, "", "",
+                               remedy_survives_later,      &candidate->sets};
+  if (!sizing_is_new(sizing) && hosts > sizing_hosts_today(sizing))
+    idle_day_caution(&day, with, verdict);
+  else
+    idle_day_doubt(&day, with, verdict);
 }
 
 /* Today's hosts stay in the cluster, whatever their state. */
