@@ -271,8 +271,8 @@ def remedies_work(cluster, question):
 def advice_begins_with_repair(cluster, question):
     answer = ask(scenario, cluster, question)
     if answer.code == 1 and cluster.trouble in ("Paused", "Down", "witness"):
-        first = re.search(r"^(Before you buy|Remedy|No remedy|Live migrations cannot).*", answer.text, re.MULTILINE)
-        named = first is not None and first[1] == "Before you buy" and (cluster.subject or "witness") in first[0]
+        first = re.search(r"^(Before you buy|First (?=.*ask again)|Remedy|No remedy|Live migrations cannot).*", answer.text, re.MULTILINE)
+        named = first is not None and "and ask again" in first[0] and (cluster.subject or "witness") in first[0]
         expect(named, cluster, question, "the advice does not begin with the repair")
 
 

@@ -50,7 +50,7 @@ third Down
 columns=Name,ComputerName,State,MemoryAssigned,MemoryStartup,DynamicMemoryEnabled
 table failed.csv $columns 'APP,HV1,Running,32 GB,32 GB,False' 'SQL,HV1,Off,0,100 GB,False'
 table roles.csv Name,OwnerNode,State,GroupType APP,HV1,Online,VirtualMachine SQL,HV1,Failed,VirtualMachine
-says 1 '^Before you buy anything, bring HV3 back and start SQL' failed.csv roles.csv four.csv --lose each
+says 1 '^First bring HV3 back and start SQL' failed.csv roles.csv four.csv --lose each
 says 0 '^3 hosts with 128 GiB' failed.csv roles.csv four.csv --size --host-memory 128GiB
 table sizeless.csv Name,ComputerName,State,MemoryAssigned 'APP,HV1,Running,32 GB' SQL,HV1,Off,0
 says 1 '^1 VM is left out.*: SQL\.' sizeless.csv roles.csv four.csv --lose each
@@ -116,7 +116,7 @@ if ! "$wsfcsim" import file.json 2>&1 | grep -q 'built without'; then
   for type in 'File Share Witness' 'Cloud Witness' 'Physical Disk'; do
     collected "$type" Failed Up "$off"
     says 1 'ends quorum.*Caution: the witness has failed' file.json --lose each
-    says 1 '^Before you buy anything, repair the witness' file.json --patch
+    says 1 '^First repair the witness' file.json --patch
   done
   for state in Quarantined Isolated Joining Unknown; do
     collected 'File Share Witness' Online $state "$off"

@@ -1,5 +1,6 @@
 #include "sim/planning/planner/cluster_report.h"
 #include "sim/planning/whatif/questions/processor_load.h"
+#include "sim/planning/whatif/questions/trouble.h"
 #include <inttypes.h>
 #include <string.h>
 
@@ -168,13 +169,28 @@ static bool say_processor_load(const struct report_answer *answer, struct string
   return percent > 0;
 }
 
+/* All answers are about one cluster, so they have the same repairs. */
+static void add_repairs(const struct cluster_report *report, struct string_list *lines) {
+  const struct string_list *repairs = NULL;
+  bool negative = false, buys = false;
+  for (size_t i = 0; i < QUESTION_COUNT; i++) {
+    const struct verdict *verdict = &report->answers[i].verdict;
+    if (repairs == NULL && verdict_has_action(verdict, ACTION_REPAIR))
+      repairs = &verdict->actions[ACTION_REPAIR];
+    negative = negative || verdict->negative;
+    buys = buys || verdict_advises_purchase(verdict);
+  }
+  if (repairs != NULL && negative)
+    trouble_advise_repairs(string_list_next(repairs, NULL), buys, lines);
+  else if (repairs != NULL)
+    add_action(repairs, "", &(struct string_list){0}, lines);
+}
+
 /* What to do if the input is right.  With an open doubt, nothing in it may read as a pass. */
 static void add_steps(const struct cluster_report *report, bool has_open_doubts,
                       struct string_list *lines) {
   const struct report_answer *lose = &report->answers[QUESTION_LOSE];
-  for (size_t i = 0; i < QUESTION_COUNT && lines->items.used == 0; i++)
-    add_action(&report->answers[i].verdict.actions[ACTION_REPAIR], "", &(struct string_list){0},
-               lines);
+  add_repairs(report, lines);
   size_t repairs = lines->items.used;
   bool is_busy = !lose->verdict.negative && say_processor_load(lose, lines);
   if (!is_busy && !has_open_doubts)

@@ -23,7 +23,9 @@ bool inquiry_open(struct inquiry *inquiry, const struct study *study, const char
                   bool starts_off_vms, bool (*stop)(void *context), struct verdict *verdict);
 void inquiry_close(struct inquiry *inquiry);
 
-/* Call this last.  It begins the advice of a negative verdict with the repairs, which are free. */
+/* Call this last.  It makes the repairs an action, and begins the advice of a negative verdict with
+ * them.
+ */
 void inquiry_advise_repairs(struct inquiry *inquiry);
 
 /* Adds the study's doubts about live migration to the verdict. */

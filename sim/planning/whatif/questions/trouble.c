@@ -117,6 +117,11 @@ void trouble_list_repairs(const struct cluster *cluster, struct text *text) {
   text_free(&names);
 }
 
+void trouble_advise_repairs(const char *repairs, bool before_purchase, struct string_list *lines) {
+  verdict_add(lines, "%s %s, and ask again.",
+              before_purchase ? "Before you buy anything," : "First", repairs);
+}
+
 /* --- commands --- */
 
 void trouble_write_starts(const struct cluster *cluster, struct text *commands) {

@@ -16,6 +16,9 @@ void trouble_doubt(const struct cluster *cluster, struct verdict *verdict);
 /* Appends what would end the trouble, as in "resume HV1 and repair the witness", or nothing. */
 void trouble_list_repairs(const struct cluster *cluster, struct text *text);
 
+/* Adds the sentence that puts those repairs before the other remedies of a negative verdict. */
+void trouble_advise_repairs(const char *repairs, bool before_purchase, struct string_list *lines);
+
 /* Appends the commands that start those stranded VMs which a node could take now. */
 void trouble_write_starts(const struct cluster *cluster, struct text *commands);
 
