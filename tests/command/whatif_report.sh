@@ -71,9 +71,9 @@ expect 0 '^report.html summary.json $' sh -c 'ls every | tr "\n" " "'
 awk 'BEGIN { print "Host,MemoryGB"; for (i = 1; i <= 8; i++) print "H" i "," (i < 3 ? 128 : 32) }' >eight.csv
 printf 'VM,Host,MemoryGB\nA,H1,60\nB,H3,8\n' >two.csv
 expect 1 '^Not N\+2' ask two.csv eight.csv --lose any:2 --check --out pairs
-expect 0 '^<tr><td>H1\+H2</td>.*A \(not enough memory\)' cat pairs/report.html
-expect 0 '^<tr><td>any of the other 27</td><td>up to 2 VMs</td>' cat pairs/report.html
-expect 0 '^1$' grep -c '^<tr><td>H[0-9]' pairs/report.html
+expect 0 '^<tr><td[^>]*>H1\+H2</td>.*A \(not enough memory\)' cat pairs/report.html
+expect 0 '^<tr><td[^>]*>any of the other 27</td><td[^>]*>up to 2 VMs</td>' cat pairs/report.html
+expect 0 '^1$' grep -c '^<tr><td[^>]*>H[0-9]' pairs/report.html
 expect 0 '"H7\+H8"' cat pairs/summary.json
 
 # Files that allow only some answers, and bad input.

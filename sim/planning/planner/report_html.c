@@ -34,10 +34,19 @@ void report_advice(struct text *html, const char *tag, const struct string_list 
   html->failed = html->failed || advice->items.failed;
 }
 
+/* A narrow screen shows the header in each cell, because the columns do not fit side by side. */
+static void write_cell(struct text *html, const char *header, const char *cell) {
+  text_add(html, "<td data-label=\"");
+  quoted_xml(html, header);
+  text_add(html, "\">");
+  quoted_xml(html, cell);
+  text_add(html, "</td>");
+}
+
 void report_table(struct text *html, const struct verdict *verdict) {
   const struct string_list *rows =
       verdict->brief.items.used > 0 ? &verdict->brief : &verdict->cells;
-  const char *cell = NULL;
+  const char *cell = NULL, *header = NULL;
   size_t columns = verdict->columns;
   if (columns == 0 || wording_list_length(&verdict->cells) <= columns)
     return;
@@ -48,7 +57,8 @@ void report_table(struct text *html, const struct verdict *verdict) {
   cell = rows == &verdict->cells ? cell : NULL;
   for (size_t i = 0; (cell = string_list_next(rows, cell)) != NULL; i++) {
     text_add(html, i % columns == 0 ? "<tr>" : "");
-    report_element(html, "td", cell);
+    header = string_list_next(&verdict->cells, i % columns == 0 ? NULL : header);
+    write_cell(html, header, cell);
     text_add(html, (i + 1) % columns == 0 ? "</tr>\n" : "");
   }
   text_add(html, "</table>\n");
