@@ -1,7 +1,7 @@
 set(question_tests whatif_questions whatif_causes whatif_moves whatif_fault_matrix)
 if(CSV_LIBRARY)
   list(APPEND question_tests whatif_balancing whatif_cases whatif_storage whatif_safety whatif_guesses whatif_conversion
-    whatif_refuted)
+    whatif_refuted damaged_utf8)
 endif()
 foreach(name IN LISTS question_tests)
   add_test(NAME ${name}
