@@ -5,24 +5,22 @@
 
 /* An empty cell contradicts nothing. */
 static bool is_in_place(const struct listed_cluster *cluster, const struct estate_row *row) {
-  char datacenter[PLANNER_VALUE_ROOM], vcenter[PLANNER_VALUE_ROOM];
-  estate_field(row, FIELD_DATACENTER, datacenter);
-  estate_field(row, FIELD_VCENTER, vcenter);
-  return (datacenter[0] == '\0' || cluster->datacenter[0] == '\0' ||
-          object_name_equal(datacenter, cluster->datacenter)) &&
-         (vcenter[0] == '\0' || cluster->vcenter[0] == '\0' ||
-          host_name_matches(vcenter, cluster->vcenter));
+  const struct cell datacenter = estate_text(row, FIELD_DATACENTER);
+  const struct cell vcenter = estate_text(row, FIELD_VCENTER);
+  return (datacenter.text[0] == '\0' || cluster->datacenter[0] == '\0' ||
+          object_name_equal(datacenter.text, cluster->datacenter)) &&
+         (vcenter.text[0] == '\0' || cluster->vcenter[0] == '\0' ||
+          host_name_matches(vcenter.text, cluster->vcenter));
 }
 
 static void add_row(struct cluster_list *list, const struct estate_row *row, bool by_place) {
-  char name[PLANNER_VALUE_ROOM];
   struct listed_cluster *cluster = list->items;
   bool repeated = false;
-  estate_field(row, FIELD_CLUSTER, name);
-  if (name[0] == '\0')
+  struct cell name = estate_text(row, FIELD_CLUSTER);
+  if (name.text[0] == '\0')
     return;
   for (; cluster < list->items + list->count; cluster++) {
-    if (!host_name_matches(cluster->name, name))
+    if (!host_name_matches(cluster->name, name.text))
       continue;
     if (!by_place || is_in_place(cluster, row))
       break;
@@ -33,21 +31,20 @@ static void add_row(struct cluster_list *list, const struct estate_row *row, boo
     return;
   }
   if (cluster == list->items + list->count) {
-    memcpy(list->items[list->count++].name, name, strlen(name) + 1);
+    memcpy(list->items[list->count++].name, name.text, strlen(name.text) + 1);
     cluster->repeated = repeated;
   }
   if (by_place && cluster->datacenter[0] == '\0')
-    estate_field(row, FIELD_DATACENTER, cluster->datacenter);
+    memcpy(cluster->datacenter, estate_text(row, FIELD_DATACENTER).text, PLANNER_VALUE_ROOM);
   if (by_place && cluster->vcenter[0] == '\0')
-    estate_field(row, FIELD_VCENTER, cluster->vcenter);
+    memcpy(cluster->vcenter, estate_text(row, FIELD_VCENTER).text, PLANNER_VALUE_ROOM);
 }
 
 static size_t find_by_cells(const struct cluster_list *list, const struct estate_row *row) {
-  char name[PLANNER_VALUE_ROOM];
   size_t found = list->count, named = 0, matches = 0;
-  estate_field(row, FIELD_CLUSTER, name);
-  for (size_t i = 0; name[0] != '\0' && i < list->count; i++) {
-    if (!host_name_matches(list->items[i].name, name))
+  const struct cell name = estate_text(row, FIELD_CLUSTER);
+  for (size_t i = 0; name.text[0] != '\0' && i < list->count; i++) {
+    if (!host_name_matches(list->items[i].name, name.text))
       continue;
     if (!list->items[i].repeated)
       return i;
@@ -60,15 +57,14 @@ static size_t find_by_cells(const struct cluster_list *list, const struct estate
 
 /* If its own cells do not decide, a VM belongs where its host does, and a host where its VMs do. */
 size_t cluster_list_find(const struct cluster_list *list, const struct estate_row *row) {
-  char host[PLANNER_VALUE_ROOM], other_host[PLANNER_VALUE_ROOM];
   bool is_host = row->source->columns.rows == ROWS_HOSTS;
   struct estate_row other = {.reading = row->reading};
   size_t found = find_by_cells(list, row);
-  estate_field(row, is_host ? FIELD_NAME : FIELD_HOST, host);
+  const struct cell host = estate_text(row, is_host ? FIELD_NAME : FIELD_HOST);
   while (found == NAME_INDEX_NONE &&
          estate_next_row(&other, is_host ? ROWS_MACHINES : ROWS_HOSTS)) {
-    estate_field(&other, is_host ? FIELD_HOST : FIELD_NAME, other_host);
-    if (host_name_matches(host, other_host) && find_by_cells(list, &other) < list->count)
+    if (host_name_matches(host.text, estate_text(&other, is_host ? FIELD_HOST : FIELD_NAME).text) &&
+        find_by_cells(list, &other) < list->count)
       found = find_by_cells(list, &other);
   }
   return found;

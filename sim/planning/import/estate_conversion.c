@@ -34,9 +34,9 @@ static bool find_sign(const struct estate_source *source, const struct sign *sig
                    !header_contains(header, "target destination future");
     size_t rows = is_sign ? file->row_count : 0;
     for (size_t row = 0; row < rows; row++) {
-      char value[PLANNER_VALUE_ROOM];
-      planner_file_value(file, row, column, value);
-      if (source->skipped[row] || cell_is_missing(value) || !header_contains(value, sign->cell))
+      const struct cell value = planner_cell(file, row, column);
+      if (source->skipped[row] || cell_is_missing(value.text) ||
+          !header_contains(value.text, sign->cell))
         continue;
       if (sign->hypervisor != NULL && notes != NULL)
         text_format(notes, "%s: taken for an inventory of %s, because of the column %s\n",

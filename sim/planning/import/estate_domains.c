@@ -22,42 +22,37 @@ static bool find_rows(struct estate_reading *reading, enum estate_rows rows, siz
   enum estate_field field = (enum estate_field)(FIELD_SITE + type);
   bool agree = true;
   for (struct estate_row row = {.reading = reading}; estate_next_row(&row, rows);) {
-    char name[PLANNER_VALUE_ROOM], value[PLANNER_VALUE_ROOM], earlier[PLANNER_VALUE_ROOM];
-    estate_field(&row, field, value);
-    if (value[0] == '\0')
+    const struct cell value = estate_text(&row, field);
+    if (value.text[0] == '\0')
       continue;
-    estate_field(&row, rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST, name);
-    size_t host = estate_find_host(reading->estate, name);
+    const struct cell name = estate_text(&row, rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST);
+    size_t host = estate_find_host(reading->estate, name.text);
     if (host == NAME_INDEX_NONE)
       continue;
     struct estate_row *first = &found->of[host];
     *first = first->source == NULL ? row : *first;
-    estate_field(first, field, earlier);
-    if (first->source->columns.rows != rows || object_name_equal(value, earlier))
+    if (first->source->columns.rows != rows ||
+        object_name_equal(value.text, estate_text(first, field).text))
       continue;
     agree = false;
     if (rows == ROWS_HOSTS)
-      estate_disagree(reading, estate_cell_of(first, field), estate_cell_of(&row, field), name);
+      estate_disagree(reading, estate_cell_of(first, field), estate_cell_of(&row, field),
+                      name.text);
   }
   return agree;
 }
 
-static void read_domain(const struct estate_row *row, size_t type, char value[PLANNER_VALUE_ROOM]) {
-  value[0] = '\0';
-  if (row->source != NULL)
-    estate_field(row, (enum estate_field)(FIELD_SITE + type), value);
+static struct cell domain_of(const struct estate_row *row, size_t type) {
+  return row->source != NULL ? estate_text(row, (enum estate_field)(FIELD_SITE + type))
+                             : (struct cell){""};
 }
 
 /* Many tools write one data centre for the whole cluster, which separates nothing. */
 static bool separates_hosts(const struct estate *estate, const struct domain_rows *rows,
                             size_t type) {
-  char first[PLANNER_VALUE_ROOM], value[PLANNER_VALUE_ROOM];
-  read_domain(&rows->of[0], type, first);
-  for (size_t i = 1; i < estate->host_count; i++) {
-    read_domain(&rows->of[i], type, value);
-    if (!object_name_equal(first, value))
+  for (size_t i = 1; i < estate->host_count; i++)
+    if (!object_name_equal(domain_of(&rows->of[0], type).text, domain_of(&rows->of[i], type).text))
       return true;
-  }
   return false;
 }
 
@@ -80,11 +75,10 @@ static void enter_domain(struct estate *estate, struct estate_host *host, size_t
 static void take_type(struct estate *estate, const struct domain_rows *rows, size_t type) {
   struct string_list unnamed = {0};
   for (size_t i = 0; i < estate->host_count; i++) {
-    char value[PLANNER_VALUE_ROOM];
-    read_domain(&rows->of[i], type, value);
-    if (object_name_check(value, LISTED_UNITS_MAX) == NULL)
-      enter_domain(estate, &estate->hosts[i], type, value);
-    else if (value[0] != '\0')
+    const struct cell value = domain_of(&rows->of[i], type);
+    if (object_name_check(value.text, LISTED_UNITS_MAX) == NULL)
+      enter_domain(estate, &estate->hosts[i], type, value.text);
+    else if (value.text[0] != '\0')
       string_list_add(&unnamed, estate->hosts[i].name);
   }
   estate_note_names(estate,

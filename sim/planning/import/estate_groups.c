@@ -36,18 +36,17 @@ static const struct listed_machine *find_machine(const struct estate_row *row,
                                                  char name[PLANNER_VALUE_ROOM]) {
   const struct estate_reading *reading = row->reading;
   const struct listed_machine *found = NULL;
-  char owner[PLANNER_VALUE_ROOM], host[PLANNER_VALUE_ROOM];
   if (name_index_find(&reading->machine_names, name) == NAME_INDEX_NONE)
     estate_name_machine_of_role(name);
-  estate_field(row, FIELD_HOST, owner);
+  const struct cell owner = estate_text(row, FIELD_HOST);
   size_t named = name_index_find(&reading->estate->machine_names, name);
   for (size_t i = name_index_find(&reading->machine_names, name); i != NAME_INDEX_NONE;
        i = reading->machines[i].namesake) {
     const struct listed_machine *listed = &reading->machines[i];
     if (listed->built == NAME_INDEX_NONE)
       continue;
-    estate_field(&listed->host_row, FIELD_HOST, host);
-    bool is_on_owner = host_name_resembles(host, owner);
+    bool is_on_owner =
+        host_name_resembles(estate_text(&listed->host_row, FIELD_HOST).text, owner.text);
     if (is_on_owner && listed->built == named)
       return listed;
     found = is_on_owner || (found == NULL && listed->built == named) ? listed : found;
@@ -57,32 +56,29 @@ static const struct listed_machine *find_machine(const struct estate_row *row,
 
 /* ConvertTo-Json writes the number of ClusterGroupState, and 2 is not a VM's Running.  Unknown (-1)
  * and Pending say nothing about the VM. */
-static void read_role_state(const struct estate_row *row, char word[PLANNER_VALUE_ROOM]) {
-  static const char *const names[] = {"Online", "Offline", "Failed", "PartialOnline", "Pending"};
+static struct cell role_state(const struct estate_row *row) {
+  static const struct cell names[] = {{"Online"}, {"Offline"}, {"Failed"}, {"PartialOnline"}, {""}};
+  const struct cell word = estate_text(row, FIELD_STATE);
   uint64_t number = 0;
-  estate_field(row, FIELD_STATE, word);
-  if (count_read(word, &number) && number < sizeof names / sizeof names[0])
-    memcpy(word, names[number], strlen(names[number]) + 1);
-  if (strcmp(word, "-1") == 0 || object_name_is(word, "Pending"))
-    word[0] = '\0';
+  if (count_read(word.text, &number) && number < sizeof names / sizeof names[0])
+    return names[number];
+  return strcmp(word.text, "-1") == 0 || object_name_is(word.text, "Pending") ? (struct cell){""}
+                                                                              : word;
 }
 
 /* Returns ESTATE_UNSAID if the state does not tell.  With `is_needed`, an unknown one is a fault.
  */
 static uint64_t role_power(const struct estate_row *row, bool is_needed) {
-  char word[PLANNER_VALUE_ROOM];
+  const struct cell word = role_state(row);
   uint64_t power = ESTATE_UNSAID;
-  read_role_state(row, word);
-  if (word[0] != '\0' && !cell_word_find(WORD_STATE, word, &power) && is_needed)
+  if (word.text[0] != '\0' && !cell_word_find(WORD_STATE, word.text, &power) && is_needed)
     estate_unknown_word(row->reading, estate_cell_of(row, FIELD_STATE),
                         "a state such as Online, Offline or Failed");
   return power;
 }
 
-static bool role_is(const struct estate_row *row, enum word_kind kind) {
-  char word[PLANNER_VALUE_ROOM];
-  read_role_state(row, word);
-  return cell_word_is(kind, word);
+static bool role_has_failed(const struct estate_row *row) {
+  return cell_word_is(WORD_FAILED, role_state(row).text);
 }
 
 /* Get-VM cannot list the VMs of a host that is down. */
@@ -91,8 +87,8 @@ static void take_role_without_machine(const struct estate_row *row, const char *
   struct estate *estate = row->reading->estate;
   string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
   if (is_machine && !estate_lists_name(&estate->left_out, name)) {
-    estate_leave_out(estate, name, role_power(row, true) == MACHINE_OFF, role_is(row, WORD_FAILED));
-  } else if (is_machine && estate_failed_role_counts(estate, role_is(row, WORD_FAILED)) &&
+    estate_leave_out(estate, name, role_power(row, true) == MACHINE_OFF, role_has_failed(row));
+  } else if (is_machine && estate_failed_role_counts(estate, role_has_failed(row)) &&
              !estate_lists_name(&estate->left_out_running, name)) {
     string_list_add(&estate->left_out_running, name);
   }
@@ -106,8 +102,8 @@ static void compare_with_machine(const struct estate_row *row,
   uint64_t power = role_power(row, false);
   if (clustered != NULL && clustered->value == 0)
     estate_disagree(row->reading, clustered->cell, estate_cell_of(row, FIELD_NAME), listed->name);
-  if (state != NULL && !role_is(row, WORD_PARTIAL) && power != ESTATE_UNSAID &&
-      (power == MACHINE_OFF) != (state->value == MACHINE_OFF))
+  if (state != NULL && !cell_word_is(WORD_PARTIAL, role_state(row).text) &&
+      power != ESTATE_UNSAID && (power == MACHINE_OFF) != (state->value == MACHINE_OFF))
     estate_disagree(row->reading, state->cell, estate_cell_of(row, FIELD_STATE), listed->name);
 }
 
@@ -115,10 +111,10 @@ static struct stated_facts read_role(const struct estate_row *row, bool needs_st
   struct stated_facts facts = {0};
   uint64_t priority = ESTATE_UNSAID, failback = ESTATE_UNSAID;
   uint64_t threshold = ESTATE_UNSAID, period = ESTATE_UNSAID;
-  char owner[PLANNER_VALUE_ROOM];
-  estate_field(row, FIELD_HOST, owner);
-  host_name_shorten(owner);
-  facts_add(&facts, row, FIELD_HOST, owner[0] == '\0' ? ESTATE_UNSAID : object_name_hash(owner));
+  struct cell owner = estate_text(row, FIELD_HOST);
+  host_name_shorten(owner.text);
+  facts_add(&facts, row, FIELD_HOST,
+            owner.text[0] == '\0' ? ESTATE_UNSAID : object_name_hash(owner.text));
   if (needs_state)
     facts_add(&facts, row, FIELD_STATE, role_power(row, true));
   (void)estate_word(row, FIELD_PRIORITY, WORD_PRIORITY, &priority);
@@ -134,23 +130,23 @@ static struct stated_facts read_role(const struct estate_row *row, bool needs_st
 
 /* Failover Cluster Manager shows a column Type.  Other lists have one too, so unlike GroupType it
  * only tells what a role without a listed VM is. */
-static void read_shown_type(const struct estate_row *row, char type[PLANNER_VALUE_ROOM]) {
+static struct cell shown_type(const struct estate_row *row) {
   const struct planner_file *file = row->source->file;
   for (size_t column = 0; column < file->column_count; column++)
     if (header_contains(file->format->column(file, column), "^type$ ^typ$"))
-      planner_file_value(file, row->index, column, type);
+      return planner_cell(file, row->index, column);
+  return (struct cell){""};
 }
 
 /* For a list without GroupType.  Returns true if the role has to count as a VM. */
 static bool judge_role_without_type(const struct estate_row *row, const char *name,
                                     struct group_remarks *remarks) {
   const struct estate *estate = row->reading->estate;
-  char type[PLANNER_VALUE_ROOM] = "";
-  read_shown_type(row, type);
-  if (header_contains(type, "virtu") ||
-      estate_failed_role_counts(estate, role_is(row, WORD_FAILED)))
+  const struct cell type = shown_type(row);
+  if (header_contains(type.text, "virtu") ||
+      estate_failed_role_counts(estate, role_has_failed(row)))
     return true;
-  if (type[0] == '\0' && role_power(row, false) != MACHINE_OFF &&
+  if (type.text[0] == '\0' && role_power(row, false) != MACHINE_OFF &&
       !header_contains(name, NAMES_OF_CORE_GROUPS) && !estate_lists_name(&estate->left_out, name))
     string_list_add(&remarks->of_unknown_type, name);
   return false;
@@ -159,16 +155,16 @@ static bool judge_role_without_type(const struct estate_row *row, const char *na
 static void take_group(const struct estate_row *row, struct listed_role *roles,
                        struct group_remarks *remarks) {
   struct estate *estate = row->reading->estate;
-  char name[PLANNER_VALUE_ROOM], type[PLANNER_VALUE_ROOM];
-  estate_field(row, FIELD_NAME, name);
-  estate_field(row, FIELD_TYPE, type);
-  bool is_machine =
-      strcmp(header_letters(type).letters, "virtualmachine") == 0 || strcmp(type, "111") == 0;
+  struct cell name = estate_text(row, FIELD_NAME);
+  const struct cell type = estate_text(row, FIELD_TYPE);
+  bool is_machine = strcmp(header_letters(type.text).letters, "virtualmachine") == 0 ||
+                    strcmp(type.text, "111") == 0;
   const struct listed_machine *listed =
-      type[0] == '\0' || is_machine ? find_machine(row, name) : NULL;
+      type.text[0] == '\0' || is_machine ? find_machine(row, name.text) : NULL;
   if (listed == NULL) {
-    is_machine = type[0] == '\0' ? judge_role_without_type(row, name, remarks) : is_machine;
-    take_role_without_machine(row, name, is_machine, remarks);
+    is_machine =
+        type.text[0] == '\0' ? judge_role_without_type(row, name.text, remarks) : is_machine;
+    take_role_without_machine(row, name.text, is_machine, remarks);
     return;
   }
   struct estate_machine *machine = &estate->machines[listed->built];
@@ -177,23 +173,22 @@ static void take_group(const struct estate_row *row, struct listed_role *roles,
   struct contradiction found;
   compare_with_machine(row, listed);
   if (facts_contradict(&role->facts, &facts, &found))
-    estate_disagree(row->reading, found.cell, found.other, name);
+    estate_disagree(row->reading, found.cell, found.other, name.text);
   if (facts_find(&role->facts, FIELD_HOST) == NULL)
     role->row = *row;
   facts_join(&role->facts, &facts, ROUNDING_UP);
-  machine->has_failed = machine->has_failed || role_is(row, WORD_FAILED);
+  machine->has_failed = machine->has_failed || role_has_failed(row);
 }
 
 static void take_owner(const struct estate_row *row, struct estate_machine *machine,
                        struct group_remarks *remarks) {
   const struct estate *estate = row->reading->estate;
-  char owner[PLANNER_VALUE_ROOM];
-  estate_field(row, FIELD_HOST, owner);
-  if (owner[0] == '\0' || estate_places(estate->options))
+  const struct cell owner = estate_text(row, FIELD_HOST);
+  if (owner.text[0] == '\0' || estate_places(estate->options))
     return;
   if (machine->host == NAME_INDEX_NONE)
     machine->host = estate_host_of(row);
-  else if (!host_name_resembles(estate->hosts[machine->host].listed, owner))
+  else if (!host_name_resembles(estate->hosts[machine->host].listed, owner.text))
     string_list_add(&remarks->elsewhere, machine->name);
 }
 

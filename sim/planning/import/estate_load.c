@@ -23,12 +23,11 @@ static double speed_of(const struct estate *estate, const struct estate_host *ho
 
 /* Returns false if the cell is neither empty nor a load. */
 static bool read_load(const struct estate_row *row, double *percent) {
-  char value[PLANNER_VALUE_ROOM];
   bool is_share = estate_has(row, FIELD_LOAD_SHARE);
-  estate_field(row, is_share ? FIELD_LOAD_SHARE : FIELD_LOAD, value);
-  bool ok = percent_read(value, is_share ? 100 : LOAD_PERCENT_MAX, percent);
+  const struct cell value = estate_text(row, is_share ? FIELD_LOAD_SHARE : FIELD_LOAD);
+  bool ok = percent_read(value.text, is_share ? 100 : LOAD_PERCENT_MAX, percent);
   *percent *= is_share ? 100 : 1;
-  return ok || value[0] == '\0';
+  return ok || value.text[0] == '\0';
 }
 
 /* Today's hosts count as they are simulated, so percentages compare even without their cores. */
@@ -47,16 +46,15 @@ static struct estate_host host_as_simulated(const struct estate *estate,
 /* Hyper-V's CPUUsage is a share of the host; other tools give a share of the VM's processors. */
 static uint64_t processors_for_usage(const struct estate_row *vm) {
   const struct planner_file *file = vm->source->file;
-  char host[PLANNER_VALUE_ROOM];
   if (vm->reading->estate->hypervisor != NULL || !estate_has(vm, FIELD_LOAD) ||
       !header_contains(file->format->column(file, vm->source->columns.field[FIELD_LOAD].column),
                        "^cpuusage"))
     return 0;
-  estate_field(vm, FIELD_HOST, host);
+  const struct cell host = estate_text(vm, FIELD_HOST);
   for (size_t i = 0; i < vm->reading->host_count; i++) {
     const struct listed_host *listed = &vm->reading->hosts[i];
     if (listed->row.source->columns.rows == ROWS_HOSTS &&
-        host_name_matches(listed->host.listed, host))
+        host_name_matches(listed->host.listed, host.text))
       return host_as_simulated(vm->reading->estate, listed).processors;
   }
   return 0;

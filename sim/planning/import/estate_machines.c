@@ -162,11 +162,9 @@ static bool name_machines_apart(struct estate_reading *reading, struct remarks *
 
 static void take_host(const struct listed_machine *listed, struct estate_machine *machine) {
   const struct estate_row *row = &listed->host_row;
-  char name[PLANNER_VALUE_ROOM];
-  estate_field(row, FIELD_HOST, name);
   if (estate_places(row->reading->estate->options) || !estate_has(row, FIELD_HOST))
     return;
-  if (name[0] != '\0')
+  if (estate_text(row, FIELD_HOST).text[0] != '\0')
     machine->host = estate_host_of(row);
   else if (machine->power != MACHINE_OFF)
     (void)estate_wrong(row, FIELD_HOST,

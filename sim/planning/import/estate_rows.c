@@ -23,23 +23,23 @@ bool estate_has(const struct estate_row *row, enum estate_field field) {
   return estate_columns_have(&row->source->columns, field);
 }
 
-static void raw_field(const struct estate_row *row, enum estate_field field,
-                      char value[PLANNER_VALUE_ROOM]) {
-  value[0] = '\0';
-  if (estate_has(row, field))
-    planner_file_value(row->source->file, row->index, row->source->columns.field[field].column,
-                       value);
-}
-
-void estate_field(const struct estate_row *row, enum estate_field field,
-                  char value[PLANNER_VALUE_ROOM]) {
-  raw_field(row, field, value);
+struct cell estate_text(const struct estate_row *row, enum estate_field field) {
+  struct cell cell;
+  cell.text[0] = '\0';
+  if (!estate_has(row, field))
+    return cell;
+  cell = planner_cell(row->source->file, row->index, row->source->columns.field[field].column);
   /* A host, cluster or datacenter may be called NA or ND, but not N/A. */
   bool named = field == FIELD_NAME ||
                ((field == FIELD_HOST || field == FIELD_CLUSTER || field == FIELD_DATACENTER) &&
-                strlen(value) == 2 && strchr("-?", value[0]) == NULL);
-  if (!named && cell_is_missing(value))
-    value[0] = '\0';
+                strlen(cell.text) == 2 && strchr("-?", cell.text[0]) == NULL);
+  if (!named && cell_is_missing(cell.text))
+    cell.text[0] = '\0';
+  return cell;
+}
+
+enum estate_field estate_host_field(const struct estate_row *row) {
+  return row->source->columns.rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST;
 }
 
 struct estate_cell estate_cell_of(const struct estate_row *row, enum estate_field field) {
@@ -56,10 +56,8 @@ enum estate_field estate_field_in(const struct estate_source *source, size_t col
 }
 
 static double load_in(const struct estate_row *row) {
-  char value[PLANNER_VALUE_ROOM];
   double percent = 0;
-  estate_field(row, FIELD_LOAD, value);
-  return percent_read(value, UINT16_MAX, &percent) ? percent : 0;
+  return percent_read(estate_text(row, FIELD_LOAD).text, UINT16_MAX, &percent) ? percent : 0;
 }
 
 bool estate_row_tells_more(const struct estate_row *row, const struct estate_row *other) {
@@ -99,12 +97,11 @@ size_t estate_note_names(struct estate *estate, const char *what, const struct s
 
 bool estate_count(const struct estate_row *row, enum estate_field field, uint64_t most,
                   uint64_t *count) {
-  char value[PLANNER_VALUE_ROOM];
   uint64_t number = 0;
-  estate_field(row, field, value);
-  if (value[0] == '\0')
+  const struct cell value = estate_text(row, field);
+  if (value.text[0] == '\0')
     return true;
-  if (!count_read(value, &number))
+  if (!count_read(value.text, &number))
     return estate_wrong(row, field, "expected a whole number");
   if (number > most)
     return estate_wrong(row, field, "expected at most %" PRIu64, most);
@@ -113,10 +110,8 @@ bool estate_count(const struct estate_row *row, enum estate_field field, uint64_
 }
 
 uint64_t estate_optional_number(const struct estate_row *row, enum estate_field field) {
-  char value[PLANNER_VALUE_ROOM];
   uint64_t count = 0;
-  estate_field(row, field, value);
-  return count_read(value, &count) ? count : 0;
+  return count_read(estate_text(row, field).text, &count) ? count : 0;
 }
 
 uint64_t estate_optional_count(const struct estate_row *row, enum estate_field field) {
@@ -126,21 +121,19 @@ uint64_t estate_optional_count(const struct estate_row *row, enum estate_field f
 
 uint64_t estate_optional_size(const struct estate_row *row, enum estate_field field,
                               uint64_t otherwise) {
-  char value[PLANNER_VALUE_ROOM];
   uint64_t bytes = 0;
-  estate_field(row, field, value);
-  return value[0] != '\0' && size_read(value, &row->source->sizes[field], &bytes) == NULL
+  const struct cell value = estate_text(row, field);
+  return value.text[0] != '\0' && size_read(value.text, &row->source->sizes[field], &bytes) == NULL
              ? bytes
              : otherwise;
 }
 
 bool estate_size(const struct estate_row *row, enum estate_field field, uint64_t *bytes) {
-  char value[PLANNER_VALUE_ROOM];
   uint64_t size = 0;
-  estate_field(row, field, value);
-  if (value[0] == '\0')
+  const struct cell value = estate_text(row, field);
+  if (value.text[0] == '\0')
     return true;
-  const char *problem = size_read(value, &row->source->sizes[field], &size);
+  const char *problem = size_read(value.text, &row->source->sizes[field], &size);
   if (problem != NULL)
     return estate_wrong(row, field, "%s", problem);
   *bytes = size;
@@ -156,12 +149,12 @@ bool estate_word(const struct estate_row *row, enum estate_field field, enum wor
       [WORD_PRIORITY] = "High, Medium, Low, No Auto Start or a whole number",
       [WORD_FAILBACK] = "0 or 1",
       [WORD_START_ACTION] = "Nothing, StartIfRunning or Start"};
-  char text[PLANNER_VALUE_ROOM];
-  estate_field(row, field, text);
-  if ((kind == WORD_PRIORITY || kind == WORD_FAILBACK) && text[0] >= '0' && text[0] <= '9')
+  const struct cell text = estate_text(row, field);
+  if ((kind == WORD_PRIORITY || kind == WORD_FAILBACK) && text.text[0] >= '0' &&
+      text.text[0] <= '9')
     return estate_count(row, field, kind == WORD_FAILBACK ? 1 : UINT32_MAX, value);
-  if (text[0] == '\0' || cell_word_find(kind, text, value) ||
-      (kind == WORD_DYNAMIC && cell_word_find(WORD_BOOLEAN, text, value)))
+  if (text.text[0] == '\0' || cell_word_find(kind, text.text, value) ||
+      (kind == WORD_DYNAMIC && cell_word_find(WORD_BOOLEAN, text.text, value)))
     return true;
   estate_unknown_word(row->reading, estate_cell_of(row, field), expected[kind]);
   return false;

@@ -75,13 +75,11 @@ static void skip_templates(struct estate_reading *reading, struct estate_source 
   struct string_list names = {0};
   for (size_t index = 0; index < source->file->row_count; index++) {
     const struct estate_row row = {reading, source, index};
-    char name[PLANNER_VALUE_ROOM];
     bool is_template = false;
     if (source->skipped[index] || !estate_boolean(&row, FIELD_TEMPLATE, &is_template) ||
         !is_template)
       continue;
-    estate_field(&row, FIELD_NAME, name);
-    string_list_add(&names, name);
+    string_list_add(&names, estate_text(&row, FIELD_NAME).text);
     source->skipped[index] = true;
   }
   estate_note_names(reading->estate, "skipped templates", &names);
@@ -117,7 +115,7 @@ static void refuse_sizes(struct estate *estate, const struct estate_source *sour
     list_offer_column(&question, i == 0 ? ", or use " : " or ",
                       (enum list_answer)(LIST_BYTES + units[i]),
                       source->columns.field[field].column);
-  list_refuse(&question);
+  list_ask(&question);
   *problem = (struct text){0};
 }
 

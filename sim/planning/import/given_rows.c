@@ -2,49 +2,31 @@
 #include "sim/planning/import/estate_rows.h"
 #include "sim/planning/import/host_names.h"
 #include "sim/planning/import/name_set.h"
-#include <stdio.h>
-#include <string.h>
 
-/* The last option about a name counts. */
-static enum given_row find_given(struct estate_reading *reading, const char *name, bool is_host) {
+enum given_row estate_given_name(struct estate_reading *reading, const char *name, bool is_host) {
   const struct given_names *options = &reading->estate->options->rows;
-  enum given_row found = GIVEN_ROW_NONE;
-  for (size_t i = 0; i < options->count; i++) {
-    char subject[PLANNER_VALUE_ROOM];
-    given_subject(options->name[i], subject);
-    if (is_host ? !host_name_matches(subject, name) : !object_name_equal(subject, name))
-      continue;
-    found = given_row_read(options->name[i]);
-    *(is_host ? &reading->given_hosts : &reading->given_others) |= UINT64_C(1) << i;
-  }
+  enum given_row found = GIVEN_ROW_NONE; /* the last option about a name counts */
+  for (size_t i = 0; i < options->count; i++)
+    if ((is_host ? host_name_matches : object_name_equal)(given_subject(options->name[i]).text,
+                                                          name)) {
+      found = given_row_read(options->name[i]);
+      *(is_host ? &reading->given_hosts : &reading->given_others) |= UINT64_C(1) << i;
+    }
   return found;
 }
 
-enum given_row estate_given_machine(struct estate_reading *reading, const char *name) {
-  return find_given(reading, name, false);
-}
-
-enum given_row estate_given_host(struct estate_reading *reading, const char *name) {
-  return find_given(reading, name, true);
-}
-
 enum given_row estate_given_row(const struct estate_row *row, enum estate_field field) {
-  char name[PLANNER_VALUE_ROOM];
-  struct text place = {0};
   if (row->reading->estate->options->rows.count == 0)
     return GIVEN_ROW_NONE;
-  estate_field(row, field, name);
-  if (name[0] == '\0' && field == FIELD_NAME)
+  struct cell name = estate_text(row, field);
+  struct text place = {0};
+  bool is_host = field == estate_host_field(row) && !cell_word_is(WORD_TOTAL, name.text);
+  if (name.text[0] == '\0' && field == FIELD_NAME)
     planner_file_place(row->source->file, row->index, &place);
-  else if (field == FIELD_NAME && row->source->columns.rows == ROWS_GROUPS)
-    estate_name_machine_of_role(name);
-  bool is_host =
-      name[0] != '\0' && (field == FIELD_HOST || row->source->columns.rows == ROWS_HOSTS);
-  /* Both lists can have a total. */
-  if (cell_word_is(WORD_TOTAL, name))
-    is_host = false;
-  enum given_row given =
-      find_given(row->reading, name[0] != '\0' ? name : text_get(&place), is_host);
+  else if (row->source->columns.rows == ROWS_GROUPS)
+    estate_name_machine_of_role(name.text);
+  enum given_row given = estate_given_name(
+      row->reading, place.used > 0 ? text_get(&place) : name.text, is_host && place.used == 0);
   text_free(&place);
   return given;
 }
@@ -56,22 +38,21 @@ static void leave_out_rows(struct estate_reading *reading, enum estate_rows rows
   struct string_list names = {0};
   for (struct estate_row row = {.reading = reading}; estate_next_row(&row, rows);) {
     const struct planner_file *file = row.source->file;
-    char name[PLANNER_VALUE_ROOM];
+    struct cell name = estate_text(&row, FIELD_NAME);
     enum given_row given = estate_given_row(&row, FIELD_NAME);
-    bool lacks_host = estate_given_row(&row, FIELD_HOST) == GIVEN_ROW_NOTHING;
-    estate_field(&row, FIELD_NAME, name);
+    bool lacks_host = estate_has(&row, FIELD_HOST)
+                          ? estate_given_row(&row, FIELD_HOST) == GIVEN_ROW_NOTHING
+                          : name_set_has(of_left_hosts, name.text);
     if (rows == ROWS_GROUPS && lacks_host) {
-      estate_name_machine_of_role(name);
-      name_set_add(of_left_hosts, name);
-    } else if (rows == ROWS_MACHINES && !estate_has(&row, FIELD_HOST)) {
-      lacks_host = name_set_has(of_left_hosts, name);
+      estate_name_machine_of_role(name.text);
+      name_set_add(of_left_hosts, name.text);
     }
     if (given == GIVEN_ROW_DOWN && rows != ROWS_HOSTS)
       (void)estate_wrong(&row, FIELD_NAME, "expected a host for the meaning down");
     if (given == GIVEN_ROW_NOTHING || lacks_host ||
         (planner_file_hides(file, row.index) && given_table_has(tables, file, GIVEN_VISIBLE))) {
       row.source->skipped[row.index] = true;
-      string_list_add(&names, name[0] != '\0' ? name : "a row without a name");
+      string_list_add(&names, name.text[0] != '\0' ? name.text : "a row without a name");
     }
   }
   estate_note_names(reading->estate, "left out, as you said", &names);
@@ -84,20 +65,18 @@ bool estate_apply_given_rows(struct estate_reading *reading) {
   struct name_set of_left_hosts = {0};
   if (options->count == 0 && estate->options->tables.count == 0)
     return true;
-  leave_out_rows(reading, ROWS_GROUPS, &of_left_hosts);
-  bool ok = name_set_finish(&of_left_hosts);
   leave_out_rows(reading, ROWS_HOSTS, &of_left_hosts);
+  leave_out_rows(reading, ROWS_GROUPS, &of_left_hosts);
+  bool ok = name_set_finish(&of_left_hosts) || estate_fail(estate, "out of memory");
   leave_out_rows(reading, ROWS_MACHINES, &of_left_hosts);
   name_set_free(&of_left_hosts);
-  for (size_t i = 0; ok && i < options->count; i++)
-    if (((reading->given_hosts & reading->given_others) >> i & 1) != 0) {
-      text_format(
-          &estate->error,
-          "%s--row %s: both a VM and a host have this name: rename or delete one of the rows",
-          estate->error.used > 0 ? "\n" : "", options->name[i]);
-      return false;
-    }
-  return ok || estate_fail(estate, "out of memory");
+  for (size_t i = 0; ok && i < options->count; i++) {
+    ok = ((reading->given_hosts & reading->given_others) >> i & 1) == 0;
+    if (!ok)
+      text_format(&estate->error, "%s--row %s: both a VM and a host have this name: rename one",
+                  estate->error.used > 0 ? "\n" : "", options->name[i]);
+  }
+  return ok;
 }
 
 void estate_warn_of_unused_rows(struct estate_reading *reading) {

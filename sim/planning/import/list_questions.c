@@ -1,27 +1,16 @@
 #include "sim/planning/import/list_questions.h"
+#include "sim/scenario/language/caution_lines.h"
 #include "sim/scenario/language/quoting.h"
 #include "sim/text/json_writer.h"
 #include <string.h>
 
 static const struct {
-  const char *word, *label, *meaning;
+  const char *option, *word, *label, *meaning;
 } answers[] = {
-#define ANSWER(id, word, label, meaning) {word, label, meaning},
+#define ANSWER(id, option, word, label, meaning) {option, word, label, meaning},
 #include "sim/planning/import/list_answers.def"
 #undef ANSWER
 };
-
-/* What an answer is about. */
-struct subject {
-  const char *option;
-  struct text name;  /* as the option writes it */
-  const char *shown; /* on the button */
-  const struct planner_file *table;
-};
-
-static const char *file_of(const struct planner_file *table) {
-  return table->origin != NULL ? table->origin : table->path;
-}
 
 void list_advise(struct list_question *question, const char *words) {
   if (!question->estate->options->has_buttons)
@@ -29,121 +18,78 @@ void list_advise(struct list_question *question, const char *words) {
 }
 
 static void put_button(struct list_question *question, enum list_answer answer,
-                       const struct subject *subject, const char *value) {
-  struct text *json = &question->answers, words = {0};
-  const char *label = answers[answer].label;
-  size_t gap = strcspn(label, "%");
-  text_add_n(&words, label, gap);
-  if (label[gap] != '\0')
-    text_format(&words, "%s%s", subject->shown, label + gap + strlen("%s"));
+                       const struct planner_file *table, const char *value, const char *shown) {
+  struct text *json = &question->answers, label = {0}, description = {0};
+  const char *words = answers[answer].label, *gap = strstr(words, "%s");
+  text_format(&label, "%.*s%s%s", (int)strcspn(words, "%"), words, gap != NULL ? shown : "",
+              gap != NULL ? gap + strlen("%s") : "");
+  text_format(&description, "%s: %s", shown, answers[answer].meaning);
   json_begin_object(json, NULL);
-  json_put_string(json, "label", text_get(&words));
-  json_put_string(json, "option", subject->option);
+  json_put_string(json, "label", text_get(&label));
+  json_put_string(json, "option", answers[answer].option);
   json_put_string(json, "value", value);
-  text_clear(&words);
-  text_format(&words, "%s: %s", subject->shown, answers[answer].meaning);
-  json_put_string(json, "description", text_get(&words));
-  json_put_string(json, "detail", question->detail != NULL ? question->detail : "");
-  json_put_string(json, "file", file_of(subject->table));
+  json_put_string(json, "description", text_get(&description));
+  json_put_string(json, "detail", text_get(&question->detail));
+  json_put_string(json, "file", table->origin != NULL ? table->origin : table->path);
   json_put_bool(json, "removesFile", answer == LIST_NO_FILE);
   json_end_object(json);
-  json->failed = json->failed || words.failed;
-  text_free(&words);
+  text_free(&label);
+  text_free(&description);
 }
 
-/* Frees the subject. */
+/* `name` is what the option calls the subject, and `shown` what the button does. */
 static void offer(struct list_question *question, const char *before, enum list_answer answer,
-                  struct subject *subject) {
+                  const struct planner_file *table, const char *name, const char *shown) {
   struct text value = {0};
-  const char *name = text_get(&subject->name);
   text_format(&value, "%s=%s", name, answers[answer].word);
-  if (question->estate->options->has_buttons) {
-    put_button(question, answer, subject, text_get(&value));
-  } else if (before != NULL) {
-    text_format(&question->text, "%s%s ", before, subject->option);
-    if (strcmp(AS_SHELL(name), name) == 0)
-      text_add(&question->text, text_get(&value));
-    else
-      quoting_add(&question->text, text_get(&value), QUOTE_SHELL);
-  }
-  question->text.failed = question->text.failed || value.failed || subject->name.failed;
-  question->detail = NULL;
+  if (question->estate->options->has_buttons)
+    put_button(question, answer, table, text_get(&value), shown);
+  else if (before != NULL)
+    text_format(&question->text, "%s%s %s", before, answers[answer].option,
+                strcmp(AS_SHELL(name), name) == 0 ? text_get(&value) : AS_SHELL(text_get(&value)));
   text_free(&value);
-  text_free(&subject->name);
-}
-
-static void offer_name(struct list_question *question, const char *before, enum list_answer answer,
-                       const struct planner_file *table, const char *name) {
-  struct subject subject = {.option = "--table", .shown = name, .table = table};
-  text_add(&subject.name, name);
-  offer(question, before, answer, &subject);
+  text_free(&question->detail);
 }
 
 void list_offer_table(struct list_question *question, const char *before, enum list_answer answer,
-                      const struct planner_file *table) {
-  bool is_sheet = answer == LIST_NO_FILE && table->origin != NULL;
-  offer_name(question, before, is_sheet ? LIST_NO_SHEET : answer, table, table->path);
-}
-
-static bool stands_for_workbook(const struct planner_file *table,
-                                const struct planner_file *other) {
-  return table->origin != NULL && table->origin != other->origin;
-}
-
-void list_offer_either(struct list_question *question, const char *before,
-                       const struct planner_file *const tables[2], const char *const details[2]) {
-  for (size_t i = 0; i < 2; i++, before = " or ") {
-    question->detail = details[i];
-    if (question->topic == TOPIC_OVERLAP && stands_for_workbook(tables[i], tables[1 - i]))
-      offer_name(question, before, LIST_NO_FILE, tables[i], tables[i]->origin);
-    else
-      list_offer_table(question, before, LIST_NO_FILE, tables[i]);
-  }
-}
-
-void list_offer_both(struct list_question *question, const struct planner_file *table,
-                     const struct planner_file *other) {
-  offer_name(question, ", or count both with ", LIST_ADD, table,
-             stands_for_workbook(table, other) ? table->origin : table->path);
+                      const struct planner_file *table, const struct planner_file *other) {
+  bool is_sheet = table->origin != NULL && (other == NULL || other->origin == table->origin);
+  const char *name = is_sheet || table->origin == NULL ? table->path : table->origin;
+  offer(question, before, is_sheet && answer == LIST_NO_FILE ? LIST_NO_SHEET : answer, table, name,
+        name);
 }
 
 /* A doubt becomes a line of a scenario, which should not depend on the names of files. */
 void list_offer_column(struct list_question *question, const char *before, enum list_answer answer,
                        size_t column) {
-  const struct estate *estate = question->estate;
   const struct planner_file *table = question->table;
-  struct subject subject = {
-      .option = "--column", .shown = table->format->column(table, column), .table = table};
+  const char *header = table->format->column(table, column);
+  struct text name = {0};
   size_t in_all = 0;
-  for (size_t i = 0; i < estate->file_count; i++)
-    in_all += given_count_columns(&estate->files[i], subject.shown);
+  for (size_t i = 0; i < question->estate->file_count; i++)
+    in_all += given_count_columns(&question->estate->files[i], header);
   if (in_all > 1 || question->topic == TOPIC_ERROR)
-    text_format(&subject.name, "%s:", table->path);
-  if (given_count_columns(table, subject.shown) > 1)
-    text_format(&subject.name, "#%zu", column + 1);
+    text_format(&name, "%s:", table->path);
+  if (given_count_columns(table, header) > 1)
+    text_format(&name, "#%zu", column + 1);
   else
-    text_add(&subject.name, subject.shown);
-  offer(question, before, answer, &subject);
+    text_add(&name, header);
+  offer(question, before, answer, table, text_get(&name), header);
+  text_free(&name);
 }
 
 void list_offer_row(struct list_question *question, const char *before, enum list_answer answer,
                     size_t row, const char *name) {
-  struct subject subject = {.option = "--row", .table = question->table};
-  text_add(&subject.name, name);
-  if (name[0] == '\0')
-    planner_file_place(question->table, row, &subject.name);
-  subject.shown = text_get(&subject.name);
-  offer(question, before, answer, &subject);
+  struct text place = {0};
+  planner_file_place(question->table, row, &place);
+  name = name[0] != '\0' ? name : text_get(&place);
+  offer(question, before, answer, question->table, name, name);
+  text_free(&place);
 }
 
-void list_offer_host(struct list_question *question, const char *name) {
-  for (enum list_answer answer = LIST_UP; answer <= LIST_NO_NODE; answer++)
-    list_offer_row(question, NULL, answer, 0, name);
-}
-
-void list_show(struct list_question *question) {
-  static const char *const topics[] = {"kind", "overlap", "total", "unit",
-                                       "host", "figure",  "error", "remark"};
+static void show(struct list_question *question) {
+  static const char *const topics[] = {"kind",  "overlap", "total",  "unit",
+                                       "error", "host",    "figure", "remark"};
   struct text *json = &question->estate->questions;
   if (question->answers.used > 0) {
     json_begin_object(json, NULL);
@@ -154,22 +100,26 @@ void list_show(struct list_question *question) {
     json_put_sequence(json, "answers", &question->answers);
     json_end_object(json);
   }
-  json->failed = json->failed || question->title.failed || question->answers.failed;
   text_free(&question->title);
   text_free(&question->text);
   text_free(&question->answers);
 }
 
-void list_refuse(struct list_question *question) {
-  struct estate *estate = question->estate;
-  estate_blame(estate, question->table, text_get(&question->text));
-  estate->has_question = estate->has_question || question->topic != TOPIC_ERROR;
-  list_show(question);
+void list_show_host(struct list_question *question, const char *name) {
+  text_format(&question->title, "Is %s a working node of the cluster?", name);
+  for (enum list_answer answer = LIST_UP; answer <= LIST_NO_NODE; answer++)
+    offer(question, NULL, answer, question->table, name, name);
+  show(question);
 }
 
-void list_doubt(struct list_question *question) {
+void list_ask(struct list_question *question) {
   struct estate *estate = question->estate;
-  estate_guess_about(estate, GUESSED_OPEN, "%s", text_get(&question->text));
+  if (question->topic <= TOPIC_ERROR)
+    estate_blame(estate, question->table, text_get(&question->text));
+  else
+    caution_write_doubt(text_get(&question->text), question->topic == TOPIC_REMARK ? "" : "open",
+                        &estate->doubts);
+  estate->has_question = estate->has_question || question->topic < TOPIC_ERROR;
   estate->doubts.failed = estate->doubts.failed || question->text.failed;
-  list_show(question);
+  show(question);
 }

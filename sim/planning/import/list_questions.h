@@ -6,18 +6,18 @@
 #include "sim/planning/import/estate_rows.h"
 
 enum list_topic {
-  TOPIC_KIND, /* the six questions of the manual; these four end the import */
+  TOPIC_KIND, /* the manual's questions 1 to 4 and any other error end the import */
   TOPIC_OVERLAP,
   TOPIC_TOTAL,
   TOPIC_UNIT,
-  TOPIC_HOST, /* these two leave a positive verdict open */
+  TOPIC_ERROR,
+  TOPIC_HOST, /* its questions 5 and 6 leave a positive verdict open */
   TOPIC_FIGURE,
-  TOPIC_ERROR, /* any other error */
   TOPIC_REMARK /* a caution that can be answered */
 };
 
 enum list_answer {
-#define ANSWER(id, word, label, meaning) LIST_##id,
+#define ANSWER(id, option, word, label, meaning) LIST_##id,
 #include "sim/planning/import/list_answers.def"
 #undef ANSWER
 };
@@ -28,36 +28,25 @@ struct list_question {
   const struct planner_file *table;
   struct text title, text; /* the title is for the page */
   struct text answers;     /* JSON */
-  const char *detail;      /* of the next answer, or NULL */
+  struct text detail;      /* of the next answer, for the page */
 };
 
 /* Appends words about options, which a page with buttons does not need. */
 void list_advise(struct list_question *question, const char *words);
 
 /* These add an answer.  The command line gets `before` and the option, or nothing if `before` is
- * NULL. */
+ * NULL.  A table that is set against `other`, of another file, stands for its whole workbook. */
 void list_offer_table(struct list_question *question, const char *before, enum list_answer answer,
-                      const struct planner_file *table);
+                      const struct planner_file *table, const struct planner_file *other);
 void list_offer_column(struct list_question *question, const char *before, enum list_answer answer,
                        size_t column);
 void list_offer_row(struct list_question *question, const char *before, enum list_answer answer,
                     size_t row, const char *name);
 
-/* Offers to leave out either table, each with its detail.  Workbooks go as a whole. */
-void list_offer_either(struct list_question *question, const char *before,
-                       const struct planner_file *const tables[2], const char *const details[2]);
+/* Gives the page the question whether a host is a node, and frees it. */
+void list_show_host(struct list_question *question, const char *name);
 
-/* Offers to count `table` beside `other`. */
-void list_offer_both(struct list_question *question, const struct planner_file *table,
-                     const struct planner_file *other);
-
-/* Offers what a host can be: up, down, or not in the cluster. */
-void list_offer_host(struct list_question *question, const char *name);
-
-/* These end a question and free it.  Its text becomes a line of the error, an open doubt, or only
- * a question of the page. */
-void list_refuse(struct list_question *question);
-void list_doubt(struct list_question *question);
-void list_show(struct list_question *question);
+/* Makes the text a line of the error, an open doubt or a caution, and frees the question. */
+void list_ask(struct list_question *question);
 
 #endif

@@ -8,12 +8,12 @@ void name_set_add(struct name_set *set, const char *name) {
     string_list_add(&set->names, name);
 }
 
-void name_set_add_host(struct name_set *set, char name[PLANNER_VALUE_ROOM]) {
-  name_set_add(set, name);
-  if (!host_name_has_domain(name))
+void name_set_add_host(struct name_set *set, struct cell name) {
+  name_set_add(set, name.text);
+  if (!host_name_has_domain(name.text))
     return;
-  host_name_shorten(name);
-  name_set_add(set, name);
+  host_name_shorten(name.text);
+  name_set_add(set, name.text);
 }
 
 bool name_set_finish(struct name_set *set) {

@@ -11,8 +11,8 @@ struct name_set {
 
 void name_set_add(struct name_set *set, const char *name);
 
-/* Adds the name with and without its domain, and leaves it without. */
-void name_set_add_host(struct name_set *set, char name[PLANNER_VALUE_ROOM]);
+/* Adds the name with and without its domain. */
+void name_set_add_host(struct name_set *set, struct cell name);
 
 /* Ends the filling.  Returns false if memory runs out. */
 bool name_set_finish(struct name_set *set);

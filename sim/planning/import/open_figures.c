@@ -31,7 +31,7 @@ void estate_doubt_unlisted(const struct estate_row *row, struct string_list *nam
               is_one ? "is" : "are");
   list_offer_row(&question, " (", LIST_NO_FIGURE, 0, first);
   list_advise(&question, is_one ? " ignores it)" : " ignores one)");
-  list_doubt(&question);
+  list_ask(&question);
 }
 
 /* Returns the VM of a resource with the default name of Windows or SCVMM, or NULL. */
@@ -52,14 +52,12 @@ static void doubt_resources(struct estate_row row) {
   struct estate_reading *reading = row.reading;
   struct string_list unlisted = {0};
   for (; row.index < row.source->file->row_count; row.index++) {
-    char name[PLANNER_VALUE_ROOM], owner[PLANNER_VALUE_ROOM];
-    estate_field(&row, FIELD_NAME, name);
-    estate_field(&row, FIELD_HOST, owner);
-    const char *machine = machine_of_resource(name);
+    struct cell name = estate_text(&row, FIELD_NAME);
+    const char *machine = machine_of_resource(name.text);
     if (machine != NULL && name_index_find(&reading->machine_names, machine) == NAME_INDEX_NONE &&
-        estate_given_machine(reading, machine) != GIVEN_ROW_NOTHING &&
+        estate_given_name(reading, machine, false) != GIVEN_ROW_NOTHING &&
         (!estate_has(&row, FIELD_HOST) ||
-         estate_find_host(reading->estate, owner) != NAME_INDEX_NONE))
+         estate_find_host(reading->estate, estate_text(&row, FIELD_HOST).text) != NAME_INDEX_NONE))
       string_list_add(&unlisted, machine);
   }
   estate_doubt_unlisted(&row, &unlisted);
@@ -68,42 +66,30 @@ static void doubt_resources(struct estate_row row) {
 
 /* --- totals --- */
 
-static void doubt_total(const struct estate_row *row, uint64_t total, uint64_t sum) {
+static void doubt_total(const struct estate_row *row) {
   struct list_question question = {row->reading->estate, TOPIC_FIGURE, .table = row->source->file};
-  char name[PLANNER_VALUE_ROOM];
-  estate_field(row, FIELD_NAME, name);
   text_add(&question.title, "Does the list lack VMs that its total has?");
-  text_format(&question.text, "the total in %s exceeds the sum of its rows (",
+  text_format(&question.text, "the total in %s exceeds the sum of its rows, so VMs may be missing",
               question.table->path);
-  size_write_range(total, total, &question.text);
-  text_add(&question.text, " against ");
-  size_write_range(sum, sum, &question.text);
-  text_add(&question.text, "), so VMs may be missing");
-  list_offer_row(&question, " (", LIST_NO_FIGURE, row->index, name);
+  list_offer_row(&question, " (", LIST_NO_FIGURE, row->index, estate_text(row, FIELD_NAME).text);
   list_advise(&question, " ignores it)");
-  list_doubt(&question);
+  list_ask(&question);
 }
 
 /* Spreadsheets keep the total of a list that was filtered or cut.  The rows of a total are those
  * directly above it, or else all. */
 static void doubt_totals(struct estate_row row) {
-  const struct estate_source *source = row.source;
-  enum estate_field field = estate_size_field(source);
+  const enum row_kind *kinds = row.source->kinds;
+  enum estate_field field = estate_size_field(row.source);
   uint64_t all = 0, above = 0;
-  size_t first = 0, end = source->file->row_count;
-  while (first < end && source->kinds[first] != ROW_TOTAL)
-    first++;
-  for (row.index = 0; first < end && row.index < end; row.index++)
-    all += source->kinds[row.index] <= ROW_BARE ? estate_optional_size(&row, field, 0) : 0;
-  for (row.index = 0; first < end && row.index < end; row.index++) {
-    enum row_kind kind = source->kinds[row.index];
+  for (row.index = 0; row.index < row.source->file->row_count; row.index++)
+    all += kinds[row.index] <= ROW_BARE ? estate_optional_size(&row, field, 0) : 0;
+  for (row.index = 0; row.index < row.source->file->row_count; row.index++) {
     uint64_t size = estate_optional_size(&row, field, 0), sum = above > 0 ? above : all;
-    if (kind == ROW_TOTAL && size > sum + sum / 50 && !facts_sizes_agree(size, all) &&
-        estate_given_row(&row, FIELD_NAME) != GIVEN_ROW_NOTHING) {
-      doubt_total(&row, size, sum);
-      return;
-    }
-    above = row_kind_is_total(kind) ? 0 : above + size;
+    if (kinds[row.index] == ROW_TOTAL && size > sum + sum / 50 && !facts_sizes_agree(size, all) &&
+        estate_given_row(&row, FIELD_NAME) != GIVEN_ROW_NOTHING)
+      doubt_total(&row);
+    above = kinds[row.index] >= ROW_SUBTOTAL ? 0 : above + size;
   }
 }
 
@@ -131,7 +117,7 @@ static void doubt_report(struct estate *estate, struct estate_cell cell) {
       file->format->column(file, cell.column));
   list_offer_column(&question, " (", LIST_NO_COLUMN, cell.column);
   list_advise(&question, " ignores it)");
-  list_doubt(&question);
+  list_ask(&question);
 }
 
 /* What the hosts report in one kind of column. */
@@ -155,14 +141,12 @@ static void doubt_known_reports(struct estate_reading *reading) {
   double listed = listed_mebibytes(estate), percent = 0;
   for (size_t i = 0; i < reading->host_count; i++) {
     const struct estate_row *row = &reading->hosts[i].row;
-    char value[PLANNER_VALUE_ROOM];
     if (row->source->columns.rows != ROWS_HOSTS)
       continue;
     add_to_report(&vms, row, FIELD_VM_COUNT, (double)estate_optional_number(row, FIELD_VM_COUNT));
     add_to_report(&assigned, row, FIELD_VM_MEBIBYTES,
                   (double)estate_optional_number(row, FIELD_VM_MEBIBYTES));
-    estate_field(row, FIELD_DEMAND_PERCENT, value);
-    if (percent_read(value, 100, &percent))
+    if (percent_read(estate_text(row, FIELD_DEMAND_PERCENT).text, 100, &percent))
       add_to_report(
           &used, row, FIELD_DEMAND_PERCENT,
           mebibytes_of_machines(estate_optional_size(row, FIELD_MEMORY, 0), percent / 100));
@@ -186,11 +170,10 @@ static bool shows_more_use(struct estate_row row, size_t column, bool is_free) {
   else if (sizes.unit == UNIT_BYTES && strcmp(header.letters, "availablememory") == 0)
     sizes.unit = UNIT_MIB; /* SCVMM */
   for (; row.index < source->file->row_count; row.index++) {
-    char cell[PLANNER_VALUE_ROOM];
     uint64_t memory = estate_optional_size(&row, FIELD_MEMORY, 0), stated = 0;
-    planner_file_value(source->file, row.index, column, cell);
-    if (!source->skipped[row.index] && size_read(cell, &sizes, &stated) == NULL && stated > 0 &&
-        stated <= memory)
+    if (!source->skipped[row.index] &&
+        size_read(planner_cell(source->file, row.index, column).text, &sizes, &stated) == NULL &&
+        stated > 0 && stated <= memory)
       used += mebibytes_of_machines(memory,
                                     (double)(is_free ? memory - stated : stated) / (double)memory);
   }
@@ -229,30 +212,17 @@ static enum figure figure_of_header(const struct estate_row *row, const char *he
              : FIGURE_NONE;
 }
 
-bool estate_column_is_unread(const struct estate_source *source, size_t column) {
-  const struct estate_columns *columns = &source->columns;
-  /* Without a sign of Dynamic Memory, a maximum has no effect. */
-  bool is_idle = column == columns->field[FIELD_MAXIMUM].column && !columns->has_startup &&
-                 !estate_columns_have(columns, FIELD_DYNAMIC);
-  return (is_idle || estate_field_in(source, column) == FIELD_NONE) &&
-         !given_meaning_exists(source->file, column);
-}
-
-bool estate_column_has_figures(const struct estate_row *row, size_t column) {
-  const struct planner_file *file = row->source->file;
-  return figure_of_header(row, file->format->column(file, column)) != FIGURE_NONE &&
-         estate_look_at_cells(row->source, column).has_figure;
-}
-
-static void doubt_column(const struct estate_row *row, size_t column) {
+bool estate_doubt_column(const struct estate_row *row, size_t column) {
   const struct planner_file *file = row->source->file;
   const char *header = file->format->column(file, column);
   enum figure figure = figure_of_header(row, header);
+  if (figure == FIGURE_NONE || !estate_look_at_cells(row->source, column).has_figure)
+    return false;
   if (figure == FIGURE_USE &&
       shows_more_use(*row, column, header_contains(header, HEADERS_OF_FREE)))
     doubt_report(row->reading->estate, (struct estate_cell){row->source, 0, column});
   if (figure == FIGURE_USE || figure == FIGURE_SETTLED)
-    return;
+    return true;
   struct list_question question = {row->reading->estate, TOPIC_FIGURE, .table = file};
   text_format(&question.title, "Does the column '%s' matter?", header);
   text_format(&question.text, "the figures in the column '%s' are not counted", header);
@@ -261,21 +231,17 @@ static void doubt_column(const struct estate_row *row, size_t column) {
   if (figure == FIGURE_MEMORY)
     list_offer_column(&question, ", and ", LIST_MEMORY, column);
   list_advise(&question, figure == FIGURE_MEMORY ? " uses them)" : ")");
-  list_doubt(&question);
+  list_ask(&question);
+  return true;
 }
 
-void estate_doubt_figures(struct estate_reading *reading) {
+void estate_doubt_missing_vms(struct estate_reading *reading) {
   for (size_t i = 0; i < reading->estate->file_count; i++) {
-    const struct estate_source *source = &reading->sources[i];
-    const struct estate_row row = {reading, source, 0};
-    if (source->use == TABLE_OF_OTHERS)
+    const struct estate_row row = {reading, &reading->sources[i], 0};
+    if (row.source->use == TABLE_OF_OTHERS)
       doubt_resources(row);
-    else if (source->columns.rows == ROWS_MACHINES)
+    else if (row.source->columns.rows == ROWS_MACHINES)
       doubt_totals(row);
-    for (size_t column = 0;
-         source->columns.rows <= ROWS_HOSTS && column < source->file->column_count; column++)
-      if (estate_column_is_unread(source, column) && estate_column_has_figures(&row, column))
-        doubt_column(&row, column);
   }
   doubt_known_reports(reading);
 }

@@ -86,9 +86,9 @@ static size_t blank(const char *text) {
   return strncmp(text, no_break_space, 2) == 0 ? 2 : 0;
 }
 
-void planner_file_value(const struct planner_file *file, size_t row, size_t column,
-                        char value[PLANNER_VALUE_ROOM]) {
-  char room[PLANNER_VALUE_ROOM];
+struct cell planner_cell(const struct planner_file *file, size_t row, size_t column) {
+  struct cell cell;
+  char room[PLANNER_VALUE_ROOM], *value = cell.text;
   const char *text = file->format->value(file, row, column, room);
   size_t used = 0, end = 0;
   while (blank(text) > 0)
@@ -104,11 +104,11 @@ void planner_file_value(const struct planner_file *file, size_t row, size_t colu
     end = size > 0 ? end : used;
   }
   value[end] = '\0';
-  if (object_text_is_utf8(value))
-    return;
-  for (size_t i = 0; i < end; i++) /* SUB is in no valid name or number */
-    if ((value[i] & 0x80) != 0)
-      value[i] = '\x1A';
+  if (!object_text_is_utf8(value))
+    for (size_t i = 0; i < end; i++) /* SUB is in no valid name or number */
+      if ((value[i] & 0x80) != 0)
+        value[i] = '\x1A';
+  return cell;
 }
 
 void planner_file_place(const struct planner_file *file, size_t row, struct text *text) {

@@ -27,11 +27,9 @@ static const struct refuting_column {
 static bool other_row_has(const struct estate_source *source, size_t column, size_t own,
                           const char *wanted) {
   for (size_t row = 0; row < source->file->row_count; row++) {
-    char value[PLANNER_VALUE_ROOM];
     if (row == own || source->skipped[row])
       continue;
-    planner_file_value(source->file, row, column, value);
-    if (object_name_is(value, wanted))
+    if (object_name_is(planner_cell(source->file, row, column).text, wanted))
       return true;
   }
   return false;
@@ -42,16 +40,15 @@ static size_t count_refuting(const struct estate_source *source, size_t column,
   const char *cell = rule->cell;
   size_t count = 0;
   for (size_t row = 0; row < source->file->row_count; row++) {
-    char value[PLANNER_VALUE_ROOM];
     uint64_t flag = 0;
     if (source->skipped[row])
       continue;
-    planner_file_value(source->file, row, column, value);
+    const struct cell value = planner_cell(source->file, row, column);
     /* The loss of a domain with one host is checked as the loss of that host. */
-    if (rule->guess == GUESSED_VSAN_DOMAINS && !other_row_has(source, column, row, value))
+    if (rule->guess == GUESSED_VSAN_DOMAINS && !other_row_has(source, column, row, value.text))
       continue;
-    count += cell == NULL ? cell_word_find(WORD_BOOLEAN, value, &flag) && flag == 1
-                          : header_contains(value, cell) && !cell_is_missing(value);
+    count += cell == NULL ? cell_word_find(WORD_BOOLEAN, value.text, &flag) && flag == 1
+                          : header_contains(value.text, cell) && !cell_is_missing(value.text);
   }
   return count;
 }

@@ -8,12 +8,11 @@ static void list_column(const struct estate_source *source, size_t column, struc
   const struct planner_file *file = source->file;
   enum estate_field field =
       source->use == TABLE_READ ? estate_field_in(source, column) : FIELD_NONE;
-  char example[PLANNER_VALUE_ROOM] = "";
-  if (file->row_count > 0)
-    planner_file_value(file, 0, column, example);
+  const struct cell example =
+      file->row_count > 0 ? planner_cell(file, 0, column) : (struct cell){""};
   json_begin_object(json, NULL);
   json_put_string(json, "header", file->format->column(file, column));
-  json_put_string(json, "example", example);
+  json_put_string(json, "example", example.text);
   json_put_bool(json, "used", field != FIELD_NONE);
   json_put_string(json, "meaning",
                   given_meaning_word(field == FIELD_ASSIGNED ? FIELD_MEMORY : field));
