@@ -29,7 +29,7 @@ static bool find_sign(const struct estate_source *source, const struct sign *sig
                       struct text *notes) {
   const struct planner_file *file = source->file;
   for (size_t column = 0; column < file->column_count; column++) {
-    const char *header = file->format->column(file, column);
+    const char *header = planner_header(file, column);
     bool is_sign = header_contains(header, sign->header) &&
                    !header_contains(header, "target destination future");
     size_t rows = is_sign ? file->row_count : 0;

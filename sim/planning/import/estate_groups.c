@@ -133,7 +133,7 @@ static struct stated_facts read_role(const struct estate_row *row, bool needs_st
 static struct cell shown_type(const struct estate_row *row) {
   const struct planner_file *file = row->source->file;
   for (size_t column = 0; column < file->column_count; column++)
-    if (header_contains(file->format->column(file, column), "^type$ ^typ$"))
+    if (header_contains(planner_header(file, column), "^type$ ^typ$"))
       return planner_cell(file, row->index, column);
   return (struct cell){""};
 }

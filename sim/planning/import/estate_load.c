@@ -47,7 +47,7 @@ static struct estate_host host_as_simulated(const struct estate *estate,
 static uint64_t processors_for_usage(const struct estate_row *vm) {
   const struct planner_file *file = vm->source->file;
   if (vm->reading->estate->hypervisor != NULL || !estate_has(vm, FIELD_LOAD) ||
-      !header_contains(file->format->column(file, vm->source->columns.field[FIELD_LOAD].column),
+      !header_contains(planner_header(file, vm->source->columns.field[FIELD_LOAD].column),
                        "^cpuusage"))
     return 0;
   const struct cell host = estate_text(vm, FIELD_HOST);

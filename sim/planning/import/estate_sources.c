@@ -10,7 +10,7 @@ static const char *const rows_are[] = {"VM", "host", "group"};
 /* --- notes --- */
 
 static const char *column_name(const struct estate_source *source, enum estate_field field) {
-  return source->file->format->column(source->file, source->columns.field[field].column);
+  return planner_header(source->file, source->columns.field[field].column);
 }
 
 static void note_sizes(struct estate *estate, const struct estate_source *source,
@@ -32,9 +32,9 @@ static void note_columns(struct estate *estate, const struct estate_source *sour
   struct string_list used = {0}, ignored = {0};
   size_t count = source->listed_rows;
   for (size_t column = 0; column < file->column_count; column++)
-    if (file->format->column(file, column)[0] != '\0')
+    if (planner_header(file, column)[0] != '\0')
       string_list_add(estate_field_in(source, column) != FIELD_NONE ? &used : &ignored,
-                      file->format->column(file, column));
+                      planner_header(file, column));
   text_format(&estate->notes, "%s: %zu %s%s from ", file->path, count,
               rows_are[source->columns.rows], count == 1 ? "" : "s");
   string_list_join(&used, &estate->notes);

@@ -63,7 +63,7 @@ void list_offer_table(struct list_question *question, const char *before, enum l
 void list_offer_column(struct list_question *question, const char *before, enum list_answer answer,
                        size_t column) {
   const struct planner_file *table = question->table;
-  const char *header = table->format->column(table, column);
+  const char *header = planner_header(table, column);
   struct text name = {0};
   size_t in_all = 0;
   for (size_t i = 0; i < question->estate->file_count; i++)

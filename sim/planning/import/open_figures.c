@@ -114,7 +114,7 @@ static void doubt_report(struct estate *estate, struct estate_cell cell) {
   text_format(
       &question.text,
       "the hosts' column '%s' shows more than the listed VMs explain, so VMs may be missing",
-      file->format->column(file, cell.column));
+      planner_header(file, cell.column));
   list_offer_column(&question, " (", LIST_NO_COLUMN, cell.column);
   list_advise(&question, " ignores it)");
   list_ask(&question);
@@ -162,7 +162,7 @@ static void doubt_known_reports(struct estate_reading *reading) {
 /* Whether a column of used or free memory shows more than the listed VMs explain. */
 static bool shows_more_use(struct estate_row row, size_t column, bool is_free) {
   const struct estate_source *source = row.source;
-  const struct header header = header_letters(source->file->format->column(source->file, column));
+  const struct header header = header_letters(planner_header(source->file, column));
   struct size_reading sizes = source->sizes[FIELD_MEMORY];
   double used = 0;
   if (header_last_unit(&header) != 0)
@@ -214,7 +214,7 @@ static enum figure figure_of_header(const struct estate_row *row, const char *he
 
 bool estate_doubt_column(const struct estate_row *row, size_t column) {
   const struct planner_file *file = row->source->file;
-  const char *header = file->format->column(file, column);
+  const char *header = planner_header(file, column);
   enum figure figure = figure_of_header(row, header);
   if (figure == FIGURE_NONE || !estate_look_at_cells(row->source, column).has_figure)
     return false;

@@ -2,7 +2,6 @@
 #include "model/state/object_name.h"
 #include "sim/planning/import/planner_json.h"
 #include "sim/planning/import/planner_sheet.h"
-#include "sim/text/characters.h"
 #include "sim/text/growing_array.h"
 #include <assert.h>
 #include <stdlib.h>
@@ -42,11 +41,7 @@ static bool open_tables(struct planner_files *files, const char *path, struct te
   }
   if (table.windows_1252)
     text_format(notes, "%s: not UTF-8, so it is read as Windows-1252\n", path);
-  if (!table.is_workbook && utf8_after_prefix(table.bytes, "<!DOCTYPE html", true) != NULL)
-    text_format(error,
-                "%s: this is a saved report or another web page: expected a list of VMs or hosts",
-                path);
-  else if (table.is_workbook)
+  if (table.is_workbook)
     ok = planner_workbook_open(path, &table, files, error);
   else if (is_json(&table) ? planner_json_parse(path, table.bytes, table.size, &file, error)
                            : planner_csv_parse(path, &table, files->meanings, &file, error))

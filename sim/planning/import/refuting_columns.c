@@ -63,7 +63,7 @@ void estate_doubt_refuting_columns(struct estate_reading *reading) {
           (rule->rows == ROWS_HOSTS && estate->options->vms_only))
         continue;
       for (size_t column = 0; column < source->file->column_count; column++) {
-        const char *header = source->file->format->column(source->file, column);
+        const char *header = planner_header(source->file, column);
         if (header_contains(header, rule->header) && !given_meaning_exists(source->file, column))
           estate->guesses[rule->guess] += count_refuting(source, column, rule);
       }

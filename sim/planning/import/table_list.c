@@ -11,7 +11,7 @@ static void list_column(const struct estate_source *source, size_t column, struc
   const struct cell example =
       file->row_count > 0 ? planner_cell(file, 0, column) : (struct cell){""};
   json_begin_object(json, NULL);
-  json_put_string(json, "header", file->format->column(file, column));
+  json_put_string(json, "header", planner_header(file, column));
   json_put_string(json, "example", example.text);
   json_put_bool(json, "used", field != FIELD_NONE);
   json_put_string(json, "meaning",

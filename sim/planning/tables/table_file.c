@@ -47,6 +47,8 @@ static const char *advice_on_text(const struct table_file *file) {
   if (begins(file, "<Objs"))
     return "PowerShell's XML cannot be read: write the file with ConvertTo-Json or Export-Csv "
            "instead of Export-Clixml";
+  if (begins(file, "<!DOCTYPE html"))
+    return "this is a saved report or another web page: expected a table as .xlsx, CSV or JSON";
   return begins(file, "<") ? "XML cannot be read: save the file as .xlsx, CSV or JSON" : NULL;
 }
 
