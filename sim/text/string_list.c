@@ -6,6 +6,14 @@ void string_list_add(struct string_list *list, const char *item) {
   text_add_n(&list->items, item, strlen(item) + 1);
 }
 
+void string_list_format(struct string_list *list, const char *format, ...) {
+  va_list arguments;
+  va_start(arguments, format);
+  text_format_arguments(&list->items, format, arguments);
+  va_end(arguments);
+  string_list_add(list, "");
+}
+
 const char *string_list_next(const struct string_list *list, const char *item) {
   size_t offset = item == NULL ? 0 : (size_t)(item - list->items.bytes) + strlen(item) + 1;
   return offset < list->items.used ? list->items.bytes + offset : NULL;
@@ -17,6 +25,19 @@ void string_list_join(const struct string_list *list, struct text *out) {
     text_add(out, item);
   }
   out->failed = out->failed || list->items.failed;
+}
+
+size_t string_list_enumerate(const struct string_list *list, size_t most, struct text *out) {
+  size_t count = 0;
+  for (const char *item = NULL; (item = string_list_next(list, item)) != NULL; count++) {
+    const char *joint = string_list_next(list, item) == NULL ? " and " : ", ";
+    if (count < most)
+      text_format(out, "%s%s", count == 0 ? "" : joint, item);
+  }
+  if (count > most)
+    text_format(out, " and %zu more", count - most);
+  out->failed = out->failed || list->items.failed;
+  return count;
 }
 
 char **string_list_vector(const struct string_list *list) {

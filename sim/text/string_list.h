@@ -9,11 +9,18 @@ struct string_list {
 
 void string_list_add(struct string_list *list, const char *item);
 
+/* Adds a string, or ends one that was begun in `items`. */
+void string_list_format(struct string_list *list, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+
 /* Returns the string after `item`, the first one if `item` is NULL, and NULL after the last. */
 const char *string_list_next(const struct string_list *list, const char *item);
 
 /* Appends the strings to `out`, separated by ", ". */
 void string_list_join(const struct string_list *list, struct text *out);
+
+/* Appends "A, B and C", or beyond `most` strings "A, B and 3 more".  Returns their number. */
+size_t string_list_enumerate(const struct string_list *list, size_t most, struct text *out);
 
 /* A vector for exec, which ends with NULL and points into the list. Returns NULL if memory runs
  * out, or did while the list grew. */

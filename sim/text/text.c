@@ -34,18 +34,23 @@ void text_add(struct text *text, const char *piece) {
   text_add_n(text, piece, strlen(piece));
 }
 
-void text_format(struct text *text, const char *format, ...) {
-  va_list arguments, again;
-  va_start(arguments, format);
+void text_format_arguments(struct text *text, const char *format, va_list arguments) {
+  va_list again;
   va_copy(again, arguments);
   int length = vsnprintf(NULL, 0, format, arguments);
-  va_end(arguments);
   assert(length >= 0);
   if (reserve(text, (size_t)length)) {
     (void)vsnprintf(text->bytes + text->used, (size_t)length + 1, format, again);
     text->used += (size_t)length;
   }
   va_end(again);
+}
+
+void text_format(struct text *text, const char *format, ...) {
+  va_list arguments;
+  va_start(arguments, format);
+  text_format_arguments(text, format, arguments);
+  va_end(arguments);
 }
 
 void text_pad(struct text *text, char filler, size_t count) {

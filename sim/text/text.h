@@ -2,6 +2,7 @@
 #define SIM_TEXT_TEXT_H
 /* Growing text: what a command prints.  When memory is short the text is marked and stays short;
  * whoever prints it at the end looks at `failed`. */
+#include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -14,6 +15,8 @@ struct text {
 void text_add(struct text *text, const char *piece);
 void text_add_n(struct text *text, const char *piece, size_t length);
 void text_format(struct text *text, const char *format, ...) __attribute__((format(printf, 2, 3)));
+void text_format_arguments(struct text *text, const char *format, va_list arguments)
+    __attribute__((format(printf, 2, 0)));
 void text_pad(struct text *text, char filler, size_t count);
 void text_clear(struct text *text);
 

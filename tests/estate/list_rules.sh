@@ -108,7 +108,8 @@ asks 0 "$named" vms.csv exported.csv
 asks 0 "$named" vms.csv plain.csv --table plain.csv=hosts
 asks 0 '^N\+1: [^:]*Caution: the files allow only memory' vms.csv exported.csv cluster-nodes.csv
 asks 0 '^N\+1' two-vms.csv plain.csv owners.csv
-asks 0 'HV1, HV2 and HV3 are counted as part of the cluster' two-vms.csv plain.csv --place
+asks 0 'HV3 is counted as part of the cluster' two-vms.csv plain.csv --place
+asks 0 'HV1, HV2 and HV3 are counted as part of the cluster' neutral.csv plain.csv
 { cat two-hosts.csv && seq 3 8 | sed 's/.*/HV&,128/'; } >many.csv
 asks 3 '^Not checked: HV3, HV4, HV5, HV6, HV7 and HV8 run no clustered VM.*--table many.csv=hosts' small-vms.csv many.csv
 asks 0 'Caution: HV3, HV4, HV5, HV6, HV7 and HV8 are counted' small-vms.csv many.csv --table many.csv=hosts
@@ -176,7 +177,7 @@ table numbers.csv 'VM,Host,State,RAM (GB),Users,Purpose' A,HV1,On,8,40,mail B,HV
 asks 0 "not read: the column 'Users' and the row 'HV2 is lent, and goes back';" numbers.csv two-hosts.csv
 table margin.csv Host,MemoryGB HV1,256 HV2,256 HV3,256,,broken
 asks 0 "not read: the column '#4' \(HV3: 'broken'\)" three-vms.csv margin.csv
-asks 0 "$clear" three-vms.csv margin.csv --column '#4=nothing'
+asks 0 "$clear" three-vms.csv margin.csv --column 'margin.csv:#4=nothing'
 table labels.csv 'Host,RAM (GB),IP,Serial number,VLAN,Notes' HV1,256,10.0.0.1,A1,10,rented HV2,256,10.0.0.2,B2,20,rented \
   HV3,256,10.0.0.3,C3,30,rented
 asks 0 "$clear" three-vms.csv labels.csv

@@ -37,15 +37,18 @@ bool cell_word_is(enum word_kind kind, const char *text) {
   return cell_word_find(kind, text, &value);
 }
 
+struct cell cell_take_word(const char **text, const char *separators) {
+  struct cell word;
+  size_t length = strcspn(*text, separators);
+  (void)snprintf(word.text, sizeof word.text, "%.*s", (int)length, *text);
+  *text += length + ((*text)[length] != '\0');
+  return word;
+}
+
 bool cell_mentions(enum word_kind kind, const char *text, const char *separators) {
-  char word[PLANNER_VALUE_ROOM];
-  while (*text != '\0') {
-    size_t length = strcspn(text, separators);
-    (void)snprintf(word, sizeof word, "%.*s", (int)length, text);
-    if (cell_word_is(kind, word))
+  while (*text != '\0')
+    if (cell_word_is(kind, cell_take_word(&text, separators).text))
       return true;
-    text += length + (text[length] != '\0');
-  }
   return false;
 }
 

@@ -73,19 +73,13 @@ static void enter_domain(struct estate *estate, struct estate_host *host, size_t
 }
 
 static void take_type(struct estate *estate, const struct domain_rows *rows, size_t type) {
-  struct string_list unnamed = {0};
   for (size_t i = 0; i < estate->host_count; i++) {
     const struct cell value = domain_of(&rows->of[i], type);
     if (object_name_check(value.text, LISTED_UNITS_MAX) == NULL)
       enter_domain(estate, &estate->hosts[i], type, value.text);
     else if (value.text[0] != '\0')
-      string_list_add(&unnamed, estate->hosts[i].name);
+      string_list_add(&estate->noted[NOTED_NO_DOMAIN], estate->hosts[i].name);
   }
-  estate_note_names(estate,
-                    "hosts whose site, rack or chassis is ignored because it is not a name of at "
-                    "most 30 characters",
-                    &unnamed);
-  string_list_free(&unnamed);
 }
 
 static bool is_ambiguous(const struct estate *estate, const struct estate_domain *domain) {
@@ -100,7 +94,6 @@ static bool is_ambiguous(const struct estate *estate, const struct estate_domain
 
 /* Fault domains and nodes share one set of names, but every site can have a rack R1. */
 static void give_names(struct estate *estate) {
-  struct string_list renamed = {0};
   for (size_t i = 0; i < estate->domain_count; i++) {
     struct estate_domain *domain = &estate->domains[i];
     struct text name = {0};
@@ -111,11 +104,9 @@ static void give_names(struct estate *estate) {
     text_add(&name, domain->listed);
     (void)snprintf(domain->name, sizeof domain->name, "%s", text_get(&name));
     if (strcmp(domain->name, domain->listed) != 0)
-      string_list_add(&renamed, domain->name);
+      string_list_add(&estate->noted[NOTED_RENAMED_DOMAINS], domain->name);
     text_free(&name);
   }
-  estate_note_names(estate, "fault domains renamed because their name was in use", &renamed);
-  string_list_free(&renamed);
 }
 
 bool estate_take_domains(struct estate_reading *reading) {

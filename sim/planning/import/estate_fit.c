@@ -237,7 +237,6 @@ size_t *estate_start_order(const struct estate *estate) {
 /* A scenario starts its VMs on their hosts, which a full host may not allow in any order. */
 static bool limit_startup_memory(struct estate *estate) {
   uint64_t taken[NODES_MAX] = {0};
-  struct string_list limited = {0};
   size_t *order = estate_start_order(estate);
   if (order == NULL)
     return estate_fail(estate, "out of memory");
@@ -249,16 +248,10 @@ static bool limit_startup_memory(struct estate *estate) {
     uint64_t available = host->memory - host->reserve - taken[machine->host];
     if (machine->startup > available) {
       machine->startup = available;
-      string_list_add(&limited, machine->name);
+      string_list_add(&estate->noted[NOTED_STARTUP_LOWERED], machine->name);
     }
     taken[machine->host] += machine->memory;
   }
-  estate->guesses[GUESSED_STARTUP_LOWERED] = estate_note_names(
-      estate,
-      "VMs whose startup memory was lowered, because they could not restart even on "
-      "their own host; their failover needs more memory than is simulated",
-      &limited);
-  string_list_free(&limited);
   free(order);
   return true;
 }

@@ -11,11 +11,6 @@
   "^clustergr ^groupeducluster ^availablestorage$ ^verfugbarerspeicher$ ^stockagedisponible$ "     \
   "^sddcgroup$"
 
-/* The rows that get a note. */
-struct group_remarks {
-  struct string_list others, without_machine, elsewhere, of_unknown_type;
-};
-
 struct listed_role {
   struct estate_row row; /* one that names its owner, if any does; no source if it has no row */
   struct stated_facts facts;
@@ -83,9 +78,9 @@ static bool role_has_failed(const struct estate_row *row) {
 
 /* Get-VM cannot list the VMs of a host that is down. */
 static void take_role_without_machine(const struct estate_row *row, const char *name,
-                                      bool is_machine, struct group_remarks *remarks) {
+                                      bool is_machine) {
   struct estate *estate = row->reading->estate;
-  string_list_add(is_machine ? &remarks->without_machine : &remarks->others, name);
+  string_list_add(&estate->noted[is_machine ? NOTED_ROLES_WITHOUT_SIZE : NOTED_OTHER_GROUPS], name);
   if (is_machine && !estate_lists_name(&estate->left_out, name)) {
     estate_leave_out(estate, name, role_power(row, true) == MACHINE_OFF, role_has_failed(row));
   } else if (is_machine && estate_failed_role_counts(estate, role_has_failed(row)) &&
@@ -140,7 +135,7 @@ static struct cell shown_type(const struct estate_row *row) {
 
 /* For a list without GroupType.  Returns true if the role has to count as a VM. */
 static bool judge_role_without_type(const struct estate_row *row, const char *name,
-                                    struct group_remarks *remarks) {
+                                    struct string_list *unlisted) {
   const struct estate *estate = row->reading->estate;
   const struct cell type = shown_type(row);
   if (header_contains(type.text, "virtu") ||
@@ -148,12 +143,12 @@ static bool judge_role_without_type(const struct estate_row *row, const char *na
     return true;
   if (type.text[0] == '\0' && role_power(row, false) != MACHINE_OFF &&
       !header_contains(name, NAMES_OF_CORE_GROUPS) && !estate_lists_name(&estate->left_out, name))
-    string_list_add(&remarks->of_unknown_type, name);
+    string_list_add(unlisted, name);
   return false;
 }
 
 static void take_group(const struct estate_row *row, struct listed_role *roles,
-                       struct group_remarks *remarks) {
+                       struct string_list *unlisted) {
   struct estate *estate = row->reading->estate;
   struct cell name = estate_text(row, FIELD_NAME);
   const struct cell type = estate_text(row, FIELD_TYPE);
@@ -163,8 +158,8 @@ static void take_group(const struct estate_row *row, struct listed_role *roles,
       type.text[0] == '\0' || is_machine ? find_machine(row, name.text) : NULL;
   if (listed == NULL) {
     is_machine =
-        type.text[0] == '\0' ? judge_role_without_type(row, name.text, remarks) : is_machine;
-    take_role_without_machine(row, name.text, is_machine, remarks);
+        type.text[0] == '\0' ? judge_role_without_type(row, name.text, unlisted) : is_machine;
+    take_role_without_machine(row, name.text, is_machine);
     return;
   }
   struct estate_machine *machine = &estate->machines[listed->built];
@@ -180,23 +175,21 @@ static void take_group(const struct estate_row *row, struct listed_role *roles,
   machine->has_failed = machine->has_failed || role_has_failed(row);
 }
 
-static void take_owner(const struct estate_row *row, struct estate_machine *machine,
-                       struct group_remarks *remarks) {
-  const struct estate *estate = row->reading->estate;
+static void take_owner(const struct estate_row *row, struct estate_machine *machine) {
+  struct estate *estate = row->reading->estate;
   const struct cell owner = estate_text(row, FIELD_HOST);
   if (owner.text[0] == '\0' || estate_places(estate->options))
     return;
   if (machine->host == NAME_INDEX_NONE)
     machine->host = estate_host_of(row);
   else if (!host_name_resembles(estate->hosts[machine->host].listed, owner.text))
-    string_list_add(&remarks->elsewhere, machine->name);
+    string_list_add(&estate->noted[NOTED_OTHER_OWNER], machine->name);
 }
 
-static void apply_role(const struct listed_role *role, struct estate_machine *machine,
-                       struct group_remarks *remarks) {
+static void apply_role(const struct listed_role *role, struct estate_machine *machine) {
   const struct stated_facts *facts = &role->facts;
   const struct stated_fact *priority = facts_find(facts, FIELD_PRIORITY);
-  take_owner(&role->row, machine, remarks);
+  take_owner(&role->row, machine);
   machine->power = (enum machine_power)facts_value(facts, FIELD_STATE, machine->power);
   machine->power_said = machine->power_said || facts_find(facts, FIELD_STATE) != NULL;
   if (priority != NULL) {
@@ -209,8 +202,7 @@ static void apply_role(const struct listed_role *role, struct estate_machine *ma
 }
 
 /* A role can have another name than its VM, so the lack of one is only a sign. */
-static void apply_roles(struct estate_reading *reading, const struct listed_role *roles,
-                        struct group_remarks *remarks) {
+static void apply_roles(struct estate_reading *reading, const struct listed_role *roles) {
   struct string_list without_role = {0};
   for (const struct listed_machine *listed = reading->machines;
        listed < reading->machines + reading->machine_count; listed++) {
@@ -218,7 +210,7 @@ static void apply_roles(struct estate_reading *reading, const struct listed_role
       continue;
     struct estate_machine *machine = &reading->estate->machines[listed->built];
     if (roles[listed->built].row.source != NULL) {
-      apply_role(&roles[listed->built], machine, remarks);
+      apply_role(&roles[listed->built], machine);
     } else if (facts_find(&listed->facts, FIELD_CLUSTERED) == NULL) {
       machine->clustered = false;
       string_list_add(&without_role, machine->name);
@@ -230,7 +222,7 @@ static void apply_roles(struct estate_reading *reading, const struct listed_role
 
 bool estate_take_groups(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
-  struct group_remarks remarks = {0};
+  struct string_list unlisted = {0};
   struct estate_row row = {.reading = reading};
   if (!estate_next_row(&row, ROWS_GROUPS))
     return true;
@@ -239,20 +231,11 @@ bool estate_take_groups(struct estate_reading *reading) {
     return estate_fail(estate, "out of memory");
   const struct estate_row first = row;
   do
-    take_group(&row, roles, &remarks);
+    take_group(&row, roles, &unlisted);
   while (estate_next_row(&row, ROWS_GROUPS));
-  apply_roles(reading, roles, &remarks);
+  apply_roles(reading, roles);
   free(roles);
-  estate_note_names(estate, "skipped groups without a VM", &remarks.others);
-  estate_note_names(estate, "skipped roles whose VM has no known memory size",
-                    &remarks.without_machine);
-  estate->guesses[GUESSED_OWNER] = estate_note_names(
-      estate, "roles whose owner differs from the host in the VM file (that host is used)",
-      &remarks.elsewhere);
-  estate_doubt_unlisted(&first, &remarks.of_unknown_type);
-  string_list_free(&remarks.of_unknown_type);
-  string_list_free(&remarks.others);
-  string_list_free(&remarks.without_machine);
-  string_list_free(&remarks.elsewhere);
+  estate_doubt_unlisted(&first, &unlisted);
+  string_list_free(&unlisted);
   return true;
 }

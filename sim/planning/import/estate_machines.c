@@ -8,11 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The names of the VMs that get a note. */
-struct remarks {
-  struct string_list renamed, repeated, grown, merged;
-};
-
 static uint64_t smaller(uint64_t a, uint64_t b) {
   return a < b ? a : b;
 }
@@ -129,17 +124,17 @@ static int compare_claims(const void *left, const void *right) {
   return (a > b) - (a < b);
 }
 
-static bool name_machine(const struct listed_machine *listed, struct remarks *remarks) {
+static bool name_machine(const struct listed_machine *listed) {
   struct estate *estate = listed->row.reading->estate;
   struct estate_machine *machine = &estate->machines[listed->built];
   give_name(estate, listed->name, machine->name);
   if (strcmp(listed->name, machine->name) != 0)
-    string_list_add(&remarks->renamed, machine->name);
+    string_list_add(&estate->noted[NOTED_RENAMED], machine->name);
   return name_index_add(&estate->machine_names, machine->name, listed->built);
 }
 
 /* Returns false if memory runs out. */
-static bool name_machines_apart(struct estate_reading *reading, struct remarks *remarks) {
+static bool name_machines_apart(struct estate_reading *reading) {
   const struct listed_machine **namesakes = calloc(reading->machine_count + 1, sizeof(void *));
   size_t count = 0;
   bool ok = namesakes != NULL;
@@ -148,12 +143,12 @@ static bool name_machines_apart(struct estate_reading *reading, struct remarks *
     if (listed->built != NAME_INDEX_NONE && listed->has_namesake)
       namesakes[count++] = listed;
     else if (listed->built != NAME_INDEX_NONE)
-      ok = name_machine(listed, remarks);
+      ok = name_machine(listed);
   }
   if (ok)
     qsort((void *)namesakes, count, sizeof(void *), compare_claims);
   for (size_t i = 0; ok && i < count; i++)
-    ok = name_machine(namesakes[i], remarks);
+    ok = name_machine(namesakes[i]);
   free((void *)namesakes);
   return ok;
 }
@@ -186,7 +181,7 @@ static void take_settings(const struct listed_machine *listed, struct estate_mac
   machine->start_delay = facts_value(facts, FIELD_START_DELAY, 0);
 }
 
-static void take_machine(struct listed_machine *listed, struct remarks *remarks) {
+static void take_machine(struct listed_machine *listed) {
   const struct estate_row *row = &listed->row;
   struct estate *estate = row->reading->estate;
   struct estate_machine *machine = &estate->machines[estate->machine_count];
@@ -215,36 +210,21 @@ static void take_machine(struct listed_machine *listed, struct remarks *remarks)
     return;
   }
   if (listed->has_several_rows)
-    string_list_add(&remarks->merged, listed->name);
+    string_list_add(&estate->noted[NOTED_SEVERAL_ROWS], listed->name);
   if ((listed->tables & (listed->tables - 1)) != 0)
-    string_list_add(&remarks->repeated, listed->name);
+    string_list_add(&estate->noted[NOTED_SEVERAL_FILES], listed->name);
   if (has_grown)
-    string_list_add(&remarks->grown, listed->name);
+    string_list_add(&estate->noted[NOTED_GROWN], listed->name);
   listed->built = estate->machine_count++;
-}
-
-static void note_remarks(struct estate *estate, const struct remarks *remarks) {
-  estate->guesses[GUESSED_ONE_VM] =
-      estate_note_names(estate, "VMs that have several rows", &remarks->merged);
-  estate->guesses[GUESSED_SEVERAL_FILES] = estate_note_names(
-      estate, "VMs that are in several files or sheets, which agree", &remarks->repeated);
-  estate->guesses[GUESSED_SAME_NAME] =
-      estate_note_names(estate, "VMs renamed because their name was in use", &remarks->renamed);
-  estate->guesses[GUESSED_GROWN] = estate_note_names(
-      estate,
-      "VMs above their startup memory, assumed to need what they have now (export "
-      "DynamicMemoryEnabled)",
-      &remarks->grown);
 }
 
 bool estate_take_machines(struct estate_reading *reading) {
   struct estate *estate = reading->estate;
-  struct remarks remarks = {0};
   struct estate_row row = {.reading = reading};
   bool ok = machine_rows_read(reading);
   for (size_t i = 0; ok && i < reading->machine_count; i++)
-    take_machine(&reading->machines[i], &remarks);
-  ok = ok && name_machines_apart(reading, &remarks);
+    take_machine(&reading->machines[i]);
+  ok = ok && name_machines_apart(reading);
   if (estate->machine_count == 0 && estate->left_out.items.used > 0 &&
       estate_next_row(&row, ROWS_MACHINES))
     (void)estate_wrong(&row, estate_size_field(row.source),
@@ -253,11 +233,5 @@ bool estate_take_machines(struct estate_reading *reading) {
                     "VMs left out because the files give no memory size (for VMs that are off, "
                     "export MemoryStartup)",
                     &estate->left_out);
-  if (reading->bad_count == 0) /* two VMs that disagree were not renamed, but refused */
-    note_remarks(estate, &remarks);
-  string_list_free(&remarks.renamed);
-  string_list_free(&remarks.repeated);
-  string_list_free(&remarks.grown);
-  string_list_free(&remarks.merged);
   return (ok && !estate->left_out.items.failed) || estate_fail(estate, "out of memory");
 }

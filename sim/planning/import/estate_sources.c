@@ -72,18 +72,15 @@ static void note_ignored(struct estate *estate) {
 /* --- rows and units --- */
 
 static void skip_templates(struct estate_reading *reading, struct estate_source *source) {
-  struct string_list names = {0};
   for (size_t index = 0; index < source->file->row_count; index++) {
     const struct estate_row row = {reading, source, index};
     bool is_template = false;
     if (source->skipped[index] || !estate_boolean(&row, FIELD_TEMPLATE, &is_template) ||
         !is_template)
       continue;
-    string_list_add(&names, estate_text(&row, FIELD_NAME).text);
+    string_list_add(&reading->estate->noted[NOTED_TEMPLATES], estate_text(&row, FIELD_NAME).text);
     source->skipped[index] = true;
   }
-  estate_note_names(reading->estate, "skipped templates", &names);
-  string_list_free(&names);
 }
 
 /* The plausible sizes of a field, from which a missing unit is inferred. */

@@ -35,7 +35,6 @@ enum given_row estate_given_row(const struct estate_row *row, enum estate_field 
 static void leave_out_rows(struct estate_reading *reading, enum estate_rows rows,
                            struct name_set *of_left_hosts) {
   const struct given_names *tables = &reading->estate->options->tables;
-  struct string_list names = {0};
   for (struct estate_row row = {.reading = reading}; estate_next_row(&row, rows);) {
     const struct planner_file *file = row.source->file;
     struct cell name = estate_text(&row, FIELD_NAME);
@@ -52,11 +51,10 @@ static void leave_out_rows(struct estate_reading *reading, enum estate_rows rows
     if (given == GIVEN_ROW_NOTHING || lacks_host ||
         (planner_file_hides(file, row.index) && given_table_has(tables, file, GIVEN_VISIBLE))) {
       row.source->skipped[row.index] = true;
-      string_list_add(&names, name.text[0] != '\0' ? name.text : "a row without a name");
+      string_list_add(&reading->estate->noted[NOTED_GIVEN],
+                      name.text[0] != '\0' ? name.text : "a row without a name");
     }
   }
-  estate_note_names(reading->estate, "left out, as you said", &names);
-  string_list_free(&names);
 }
 
 bool estate_apply_given_rows(struct estate_reading *reading) {

@@ -10,10 +10,8 @@
   "quantit qty instances instancecount replicas copies menge stuck cantidad aantal vmcount "       \
   "servercount ofvm vms$ servers$ ^count$ ^anzahl$ ^amount$ ^number$ ^units$"
 #define HEADERS_OF_USABLE "usable useable nutzbar utilisable effective forvm furvm"
-#define HEADERS_OF_MEMORY                                                                          \
-  "memor memoir arbeitsspeicher geheugen ^mem ^ram ram$ ramgb rammb ramtb vram"
-#define HEADERS_OF_USE  "usage used belegt utilise"
-#define HEADERS_OF_FREE "free frei avail verfug disponible libre remain"
+#define HEADERS_OF_USE    "usage used belegt utilise"
+#define HEADERS_OF_FREE   "free frei avail verfug disponible libre remain"
 #define HEADERS_OF_NO_SIZE                                                                         \
   "% percent slot speed hz type peak average avg min " HEADERS_OF_USE " " HEADERS_OF_FREE
 
@@ -120,43 +118,27 @@ static void doubt_report(struct estate *estate, struct estate_cell cell) {
   list_ask(&question);
 }
 
-/* What the hosts report in one kind of column. */
-struct host_report {
-  double sum;
-  struct estate_cell cell; /* one that has a part of it */
-};
-
-static void add_to_report(struct host_report *report, const struct estate_row *row,
-                          enum estate_field field, double amount) {
-  report->sum += amount;
-  if (amount > 0)
-    report->cell = estate_cell_of(row, field);
+/* The number of VMs, or their MiB, that a host's row shows in this field. */
+static double reported(const struct estate_row *row, enum estate_field field) {
+  double percent = 0;
+  if (field != FIELD_DEMAND_PERCENT)
+    return (double)estate_optional_number(row, field);
+  return percent_read(estate_text(row, field).text, 100, &percent)
+             ? mebibytes_of_machines(estate_optional_size(row, FIELD_MEMORY, 0), percent / 100)
+             : 0;
 }
 
-/* A filtered list of VMs has less than the hosts report.  The margins allow for VMs that were
- * created during the export. */
-static void doubt_known_reports(struct estate_reading *reading) {
-  struct estate *estate = reading->estate;
-  struct host_report assigned = {0}, used = {0}, vms = {0};
-  double listed = listed_mebibytes(estate), percent = 0;
-  for (size_t i = 0; i < reading->host_count; i++) {
-    const struct estate_row *row = &reading->hosts[i].row;
-    if (row->source->columns.rows != ROWS_HOSTS)
-      continue;
-    add_to_report(&vms, row, FIELD_VM_COUNT, (double)estate_optional_number(row, FIELD_VM_COUNT));
-    add_to_report(&assigned, row, FIELD_VM_MEBIBYTES,
-                  (double)estate_optional_number(row, FIELD_VM_MEBIBYTES));
-    if (percent_read(estate_text(row, FIELD_DEMAND_PERCENT).text, 100, &percent))
-      add_to_report(
-          &used, row, FIELD_DEMAND_PERCENT,
-          mebibytes_of_machines(estate_optional_size(row, FIELD_MEMORY, 0), percent / 100));
-  }
-  if (assigned.sum > 1.1 * listed)
-    doubt_report(estate, assigned.cell);
-  else if (used.sum > listed)
-    doubt_report(estate, used.cell);
-  else if (assigned.sum <= 0 && vms.sum > 1.1 * (double)estate->machine_count)
-    doubt_report(estate, vms.cell);
+/* Returns the sum for all hosts, and adds a doubt if it exceeds `most`. */
+static double doubt_sum(struct estate_reading *reading, enum estate_field field, double most) {
+  const struct estate_row *last = NULL;
+  double sum = 0;
+  for (const struct listed_host *host = reading->hosts; host < reading->hosts + reading->host_count;
+       host++)
+    if (host->row.source->columns.rows == ROWS_HOSTS && estate_has(&host->row, field))
+      sum += reported(last = &host->row, field);
+  if (last != NULL && sum > most)
+    doubt_report(reading->estate, estate_cell_of(last, field));
+  return sum;
 }
 
 /* Whether a column of used or free memory shows more than the listed VMs explain. */
@@ -243,5 +225,10 @@ void estate_doubt_missing_vms(struct estate_reading *reading) {
     else if (row.source->columns.rows == ROWS_MACHINES)
       doubt_totals(row);
   }
-  doubt_known_reports(reading);
+  /* The margins allow for VMs that were created during the export. */
+  double listed = listed_mebibytes(reading->estate);
+  double assigned = doubt_sum(reading, FIELD_VM_MEBIBYTES, 1.1 * listed);
+  if (assigned <= 1.1 * listed && doubt_sum(reading, FIELD_DEMAND_PERCENT, listed) <= listed &&
+      assigned <= 0)
+    (void)doubt_sum(reading, FIELD_VM_COUNT, 1.1 * (double)reading->estate->machine_count);
 }

@@ -115,15 +115,7 @@ void wording_add_once(struct string_list *list, const char *name) {
 }
 
 void wording_names(struct text *text, const struct string_list *names, size_t most) {
-  size_t count = wording_list_length(names), shown = count <= most ? count : most;
-  const char *name = NULL;
-  for (size_t i = 0; i < shown; i++) {
-    name = string_list_next(names, name);
-    text_format(text, "%s%s", i == 0 ? "" : i + 1 == count ? " and " : ", ", name);
-  }
-  if (shown < count)
-    text_format(text, " and %zu more", count - shown);
-  text->failed = text->failed || names->items.failed;
+  (void)string_list_enumerate(names, most, text);
 }
 
 static bool comes_before(const char *a, const char *b) {

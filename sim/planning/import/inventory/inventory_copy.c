@@ -8,9 +8,8 @@
 enum { NOTED_LINES_MAX = 10 };
 
 static void add_message(struct text *out, const char *path, const char *format, va_list arguments) {
-  char message[WORDS_TEXT_MAX];
-  (void)vsnprintf(message, sizeof message, format, arguments);
-  text_format(out, "%s: %s", path, message);
+  text_format(out, "%s: ", path);
+  text_format_arguments(out, format, arguments);
 }
 
 void copy_note(struct inventory_copy *copy, const char *format, ...) {
