@@ -159,7 +159,7 @@ sizes 2 'nameless.csv:4: this row looks like a total.*--row nameless.csv:4=nothi
 sizes 0 '2 running VMs' nameless.csv --row nameless.csv:4=nothing
 table large.csv Host,MemoryGB HV1,256 HV2,256 HV3,512
 asks 0 "$clear" three-vms.csv large.csv
-asks 1 '^Not N\+1.*ARCHIVE is in a hidden row, but counted' filtered.xlsx
+asks 1 '^Not N\+1.*ARCHIVE is hidden, but counted' filtered.xlsx
 asks 0 '^N\+1' filtered.xlsx --table filtered.xlsx=visible
 asks 0 '^N\+1' filtered.xlsx --row ARCHIVE=nothing
 sizes 2 'add the unit to the header, or use --column RAM=GB or --column RAM=MB' no-unit.csv

@@ -60,10 +60,10 @@ size_t cluster_list_find(const struct cluster_list *list, const struct estate_ro
   bool is_host = row->source->columns.rows == ROWS_HOSTS;
   struct estate_row other = {.reading = row->reading};
   size_t found = find_by_cells(list, row);
-  const struct cell host = estate_text(row, is_host ? FIELD_NAME : FIELD_HOST);
+  const struct cell host = estate_text(row, estate_host_field(row));
   while (found == NAME_INDEX_NONE &&
          estate_next_row(&other, is_host ? ROWS_MACHINES : ROWS_HOSTS)) {
-    if (host_name_matches(host.text, estate_text(&other, is_host ? FIELD_HOST : FIELD_NAME).text) &&
+    if (host_name_matches(host.text, estate_text(&other, estate_host_field(&other)).text) &&
         find_by_cells(list, &other) < list->count)
       found = find_by_cells(list, &other);
   }

@@ -25,7 +25,7 @@ static bool find_rows(struct estate_reading *reading, enum estate_rows rows, siz
     const struct cell value = estate_text(&row, field);
     if (value.text[0] == '\0')
       continue;
-    const struct cell name = estate_text(&row, rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST);
+    const struct cell name = estate_text(&row, estate_host_field(&row));
     size_t host = estate_find_host(reading->estate, name.text);
     if (host == NAME_INDEX_NONE)
       continue;

@@ -1,5 +1,4 @@
 /* Matches the roles exported by Get-ClusterGroup to VMs. */
-#include "sim/planning/import/estate_rows.h"
 #include "sim/planning/import/host_names.h"
 #include "sim/planning/import/machine_rows.h"
 #include "sim/planning/tables/header.h"
@@ -61,8 +60,7 @@ static struct cell role_state(const struct estate_row *row) {
                                                                               : word;
 }
 
-/* Returns ESTATE_UNSAID if the state does not tell.  With `is_needed`, an unknown one is a fault.
- */
+/* ESTATE_UNSAID if the state does not tell.  With `is_needed`, an unknown word is a fault. */
 static uint64_t role_power(const struct estate_row *row, bool is_needed) {
   const struct cell word = role_state(row);
   uint64_t power = ESTATE_UNSAID;

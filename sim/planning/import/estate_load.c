@@ -1,7 +1,6 @@
 /* Adds up the processor load that the files state.  It is not simulated, but can refute a verdict.
  */
 #include "model/hardware/item.h"
-#include "sim/planning/import/estate_rows.h"
 #include "sim/planning/import/host_names.h"
 #include "sim/planning/import/host_rows.h"
 #include "sim/planning/tables/header.h"

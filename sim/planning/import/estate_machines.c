@@ -1,6 +1,5 @@
 /* Makes VMs of what their rows state. */
 #include "model/hardware/item.h"
-#include "sim/planning/import/estate_rows.h"
 #include "sim/planning/import/machine_rows.h"
 #include "sim/scenario/language/meant_to_run.h"
 #include "sim/text/characters.h"

@@ -19,10 +19,6 @@ bool estate_next_row(struct estate_row *row, enum estate_rows rows) {
   return false;
 }
 
-bool estate_has(const struct estate_row *row, enum estate_field field) {
-  return estate_columns_have(&row->source->columns, field);
-}
-
 struct cell estate_text(const struct estate_row *row, enum estate_field field) {
   struct cell cell;
   cell.text[0] = '\0';
@@ -36,10 +32,6 @@ struct cell estate_text(const struct estate_row *row, enum estate_field field) {
   if (!named && cell_is_missing(cell.text))
     cell.text[0] = '\0';
   return cell;
-}
-
-enum estate_field estate_host_field(const struct estate_row *row) {
-  return row->source->columns.rows == ROWS_HOSTS ? FIELD_NAME : FIELD_HOST;
 }
 
 struct estate_cell estate_cell_of(const struct estate_row *row, enum estate_field field) {
@@ -64,14 +56,6 @@ bool estate_row_tells_more(const struct estate_row *row, const struct estate_row
   double load = load_in(row), other_load = load_in(other);
   return load > other_load || (load >= other_load &&
                                row->source->file->column_count > other->source->file->column_count);
-}
-
-uint64_t estate_table_bit(const struct estate_source *source) {
-  return UINT64_C(1) << source->number % 64;
-}
-
-enum estate_field estate_size_field(const struct estate_source *source) {
-  return estate_columns_have(&source->columns, FIELD_MEMORY) ? FIELD_MEMORY : FIELD_ASSIGNED;
 }
 
 size_t estate_count_rows(const struct estate_reading *reading, enum estate_rows rows) {
@@ -149,12 +133,12 @@ bool estate_word(const struct estate_row *row, enum estate_field field, enum wor
       [WORD_PRIORITY] = "High, Medium, Low, No Auto Start or a whole number",
       [WORD_FAILBACK] = "0 or 1",
       [WORD_START_ACTION] = "Nothing, StartIfRunning or Start"};
-  const struct cell text = estate_text(row, field);
-  if ((kind == WORD_PRIORITY || kind == WORD_FAILBACK) && text.text[0] >= '0' &&
-      text.text[0] <= '9')
+  const struct cell word = estate_text(row, field);
+  if ((kind == WORD_PRIORITY || kind == WORD_FAILBACK) && word.text[0] >= '0' &&
+      word.text[0] <= '9')
     return estate_count(row, field, kind == WORD_FAILBACK ? 1 : UINT32_MAX, value);
-  if (text.text[0] == '\0' || cell_word_find(kind, text.text, value) ||
-      (kind == WORD_DYNAMIC && cell_word_find(WORD_BOOLEAN, text.text, value)))
+  if (word.text[0] == '\0' || cell_word_find(kind, word.text, value) ||
+      (kind == WORD_DYNAMIC && cell_word_find(WORD_BOOLEAN, word.text, value)))
     return true;
   estate_unknown_word(row->reading, estate_cell_of(row, field), expected[kind]);
   return false;

@@ -101,19 +101,18 @@ static struct size_column plausible_sizes(const struct estate_source *source,
   return sizes;
 }
 
-/* Frees `problem`. */
 static void refuse_sizes(struct estate *estate, const struct estate_source *source,
-                         enum estate_field field, struct text *problem) {
+                         enum estate_field field, const char *problem) {
   const enum size_unit *units = source->sizes[field].possible;
   struct list_question question = {estate, units[0] != UNIT_NONE ? TOPIC_UNIT : TOPIC_ERROR,
-                                   .table = source->file, .text = *problem};
+                                   .table = source->file};
+  text_add(&question.text, problem);
   text_format(&question.title, "Which unit has the column '%s'?", column_name(source, field));
   for (size_t i = 0; i < 2 && units[0] != UNIT_NONE; i++)
     list_offer_column(&question, i == 0 ? ", or use " : " or ",
                       (enum list_answer)(LIST_BYTES + units[i]),
                       source->columns.field[field].column);
   list_ask(&question);
-  *problem = (struct text){0};
 }
 
 static bool find_units(struct estate *estate, struct estate_source *source) {
@@ -138,7 +137,7 @@ static bool find_units(struct estate *estate, struct estate_source *source) {
       text_format(&estate->notes, "%s; the column is ignored\n", text_get(&problem));
       column->column = COLUMN_NONE;
     } else {
-      refuse_sizes(estate, source, field, &problem);
+      refuse_sizes(estate, source, field, text_get(&problem));
       ok = false;
     }
     text_free(&problem);

@@ -168,13 +168,12 @@ enum figure { FIGURE_NONE, FIGURE_OTHER, FIGURE_MEMORY, FIGURE_USE, FIGURE_SETTL
 
 static enum figure figure_of_header(const struct estate_row *row, const char *header) {
   const struct estate_options *options = row->reading->estate->options;
-  const struct estate_column *memory = &row->source->columns.field[FIELD_MEMORY];
   bool is_memory = header_contains(header, HEADERS_OF_MEMORY);
   bool is_size =
       is_memory && !row->source->is_export && !header_contains(header, HEADERS_OF_NO_SIZE);
-  /* The user has then said which column has the memory. */
-  enum figure of_size =
-      memory->column != COLUMN_NONE && memory->rank == 0 ? FIGURE_SETTLED : FIGURE_MEMORY;
+  bool is_chosen =
+      estate_has(row, FIELD_MEMORY) && row->source->columns.field[FIELD_MEMORY].rank == 0;
+  enum figure of_size = is_chosen ? FIGURE_SETTLED : FIGURE_MEMORY; /* by --column NAME=memory */
   if (row->source->columns.rows == ROWS_MACHINES) {
     if (header_contains(header, HEADERS_OF_QUANTITY))
       return FIGURE_OTHER;
@@ -182,16 +181,13 @@ static enum figure figure_of_header(const struct estate_row *row, const char *he
   }
   if (header_contains(header, "max " HEADERS_OF_LABELS " " HEADERS_OF_PROCESSORS))
     return is_memory ? FIGURE_SETTLED : FIGURE_NONE;
-  if (header_contains(header, "reserv"))
-    return estate_has(row, FIELD_RESERVE) || options->reserve != NULL ? FIGURE_NONE
-           : estate_has_new_hosts(options)                            ? FIGURE_SETTLED
-                                                                      : FIGURE_OTHER;
+  if (header_contains(header, "reserv") && !estate_has(row, FIELD_RESERVE))
+    return options->reserve != NULL || estate_has_new_hosts(options) ? FIGURE_SETTLED
+                                                                     : FIGURE_OTHER;
   if (is_size || header_contains(header, HEADERS_OF_USABLE))
     return estate_has_new_hosts(options) ? FIGURE_SETTLED : of_size;
-  return is_memory && header_contains(header, HEADERS_OF_USE " " HEADERS_OF_FREE) &&
-                 !header_contains(header, "% percent slot")
-             ? FIGURE_USE
-             : FIGURE_NONE;
+  bool is_use = is_memory && header_contains(header, HEADERS_OF_USE " " HEADERS_OF_FREE);
+  return is_use && !header_contains(header, "% percent") ? FIGURE_USE : FIGURE_NONE;
 }
 
 bool estate_doubt_column(const struct estate_row *row, size_t column) {

@@ -10,8 +10,7 @@ bool planner_csv_parse(const char *path, const struct table_file *table,
                        struct text *error);
 
 /* Appends the sheets that are not empty.  One whose header is not understood has only its first
- * rows.  RVTools' own sheets other than vInfo and vHost have no cells, and are marked as ignored.
- */
+ * rows.  The further sheets of RVTools and Live Optics have no cells, and are ignored. */
 bool planner_workbook_open(const char *path, const struct table_file *table,
                            struct planner_files *files, struct text *error);
 

@@ -1,7 +1,6 @@
 /* Cautions from the columns, mostly of RVTools, that are not simulated, but can refute a verdict.
  */
 #include "sim/planning/import/estate_rows.h"
-#include "sim/planning/import/given_meanings.h"
 #include "sim/planning/tables/header.h"
 
 /* Headers and cells are as for header_contains().  The cell NULL stands for True. */
@@ -26,12 +25,10 @@ static const struct refuting_column {
 
 static bool other_row_has(const struct estate_source *source, size_t column, size_t own,
                           const char *wanted) {
-  for (size_t row = 0; row < source->file->row_count; row++) {
-    if (row == own || source->skipped[row])
-      continue;
-    if (object_name_is(planner_cell(source->file, row, column).text, wanted))
+  for (size_t row = 0; row < source->file->row_count; row++)
+    if (row != own && !source->skipped[row] &&
+        object_name_is(planner_cell(source->file, row, column).text, wanted))
       return true;
-  }
   return false;
 }
 

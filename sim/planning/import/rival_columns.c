@@ -1,5 +1,4 @@
 /* Compares the columns of one table that have the same meaning, such as "RAM" and "Memory". */
-#include "sim/planning/import/estate_rows.h"
 #include "sim/planning/import/host_names.h"
 #include "sim/planning/import/stated_facts.h"
 #include "sim/text/growing_array.h"
@@ -77,14 +76,14 @@ static bool cells_agree(const struct estate_row *row, const struct rival_column 
                         const struct size_reading *rival_sizes) {
   const uint64_t half_gib = UINT64_C(1) << 29;
   const struct size_reading *sizes = &row->source->sizes[rival->field];
-  const struct cell text =
-      planner_cell(row->source->file, row->index, estate_cell_of(row, rival->field).column);
-  const struct cell rival_text = planner_cell(row->source->file, row->index, rival->column.column);
-  uint64_t value = value_in_cell(text.text, rival->field, sizes);
-  uint64_t other = value_in_cell(rival_text.text, rival->field, rival_sizes);
+  const struct planner_file *file = row->source->file;
+  const struct cell own = planner_cell(file, row->index, estate_cell_of(row, rival->field).column);
+  const struct cell second = planner_cell(file, row->index, rival->column.column);
+  uint64_t value = value_in_cell(own.text, rival->field, sizes);
+  uint64_t other = value_in_cell(second.text, rival->field, rival_sizes);
   if (value == ESTATE_UNSAID || other == ESTATE_UNSAID)
-    return !is_twin(row->source, rival) || host_name_matches(text.text, rival_text.text) ||
-           (cell_is_missing(text.text) && cell_is_missing(rival_text.text));
+    return !is_twin(row->source, rival) || host_name_matches(own.text, second.text) ||
+           (cell_is_missing(own.text) && cell_is_missing(second.text));
   if (!estate_field_is_size(rival->field))
     return value == other;
   bool is_rounded = (sizes->unit == UNIT_GIB) != (rival_sizes->unit == UNIT_GIB);
@@ -102,13 +101,11 @@ static void compare_rival(struct estate_reading *reading, const struct estate_so
   const struct size_reading sizes =
       is_size ? sizes_of_rival(source, rival) : (struct size_reading){0};
   for (struct estate_row row = {reading, source, 0}; row.index < source->file->row_count;
-       row.index++) {
-    if (source->skipped[row.index] || cells_agree(&row, rival, &sizes))
-      continue;
-    estate_disagree(reading, estate_cell_of(&row, rival->field),
-                    (struct estate_cell){source, row.index, rival->column.column},
-                    estate_text(&row, FIELD_NAME).text);
-  }
+       row.index++)
+    if (!source->skipped[row.index] && !cells_agree(&row, rival, &sizes))
+      estate_disagree(reading, estate_cell_of(&row, rival->field),
+                      (struct estate_cell){source, row.index, rival->column.column},
+                      estate_text(&row, FIELD_NAME).text);
 }
 
 void estate_compare_rivals(struct estate_reading *reading) {

@@ -1,7 +1,6 @@
 /* Describes each table as JSON, for "What was read" of the planner page.
  * clients/web/source/planner/ job.ts has the type, Table. */
 #include "sim/planning/import/estate_rows.h"
-#include "sim/planning/import/given_meanings.h"
 #include "sim/text/json_writer.h"
 
 static void list_column(const struct estate_source *source, size_t column, struct text *json) {
