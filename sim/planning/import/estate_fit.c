@@ -275,13 +275,12 @@ bool estate_fit(struct estate *estate) {
     take_places(estate, true, &without, &first);
     take_places(estate, false, &without, &first);
   }
+  bool advises =
+      hostless == estate->machine_count && !estate->options->place && !estate->options->has_buttons;
   if (hostless > 0 && !estate->options->vms_only)
     text_format(&estate->notes, "%zu VM%s placed on the hosts with the most free memory%s\n",
                 hostless, hostless == 1 ? " was" : "s were",
-                hostless < estate->machine_count || estate->options->place ||
-                        estate->options->has_buttons
-                    ? ""
-                    : "; if a column has their hosts, name it with --column HEADER=host");
+                advises ? "; if a column has their hosts, name it with --column HEADER=host" : "");
   if (without > 0 && !estate->options->anyway) {
     explain_misfit(estate, &estate->machines[first], needed, without, &estate->error);
     return estate_fail(estate, " (--anyway imports them turned off)");

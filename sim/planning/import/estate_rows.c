@@ -106,10 +106,8 @@ uint64_t estate_optional_count(const struct estate_row *row, enum estate_field f
 uint64_t estate_optional_size(const struct estate_row *row, enum estate_field field,
                               uint64_t otherwise) {
   uint64_t bytes = 0;
-  const struct cell value = estate_text(row, field);
-  return value.text[0] != '\0' && size_read(value.text, &row->source->sizes[field], &bytes) == NULL
-             ? bytes
-             : otherwise;
+  const char *problem = size_read(estate_text(row, field).text, &row->source->sizes[field], &bytes);
+  return problem == NULL ? bytes : otherwise;
 }
 
 bool estate_size(const struct estate_row *row, enum estate_field field, uint64_t *bytes) {

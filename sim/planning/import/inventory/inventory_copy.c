@@ -7,15 +7,11 @@
 
 enum { NOTED_LINES_MAX = 10 };
 
-static void add_message(struct text *out, const char *path, const char *format, va_list arguments) {
-  text_format(out, "%s: ", path);
-  text_format_arguments(out, format, arguments);
-}
-
 void copy_note(struct inventory_copy *copy, const char *format, ...) {
   va_list arguments;
   va_start(arguments, format);
-  add_message(&copy->estate->notes, copy->path, format, arguments);
+  text_format(&copy->estate->notes, "%s: ", copy->path);
+  text_format_arguments(&copy->estate->notes, format, arguments);
   va_end(arguments);
   text_add(&copy->estate->notes, "\n");
 }
@@ -38,7 +34,8 @@ void copy_fail(struct inventory_copy *copy, const char *format, ...) {
   if (copy->failed)
     return;
   va_start(arguments, format);
-  add_message(&copy->estate->error, copy->path, format, arguments);
+  text_format(&copy->estate->error, "%s: ", copy->path);
+  text_format_arguments(&copy->estate->error, format, arguments);
   va_end(arguments);
   copy->failed = true;
 }
