@@ -17,13 +17,14 @@ static const struct {
 
 bool cell_word_find(enum word_kind kind, const char *text, uint64_t *value) {
   static const char critical[] = "critical"; /* RunningCritical: its storage cannot be reached */
-  char spaced[HEADER_SIZE + 2];
+  char spaced[HEADER_SIZE + 2] = " ";
   const struct header word = header_letters(text);
   size_t length = strlen(word.letters);
   if (kind == WORD_STATE && length >= sizeof critical &&
       strcmp(word.letters + length - (sizeof critical - 1), critical) == 0)
     length -= sizeof critical - 1;
-  (void)snprintf(spaced, sizeof spaced, " %.*s ", (int)length, word.letters);
+  memcpy(spaced + 1, word.letters, length);
+  memcpy(spaced + 1 + length, " ", sizeof " ");
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
     if (rows[i].kind == kind && strstr(rows[i].words, spaced) != NULL) {
       *value = rows[i].value;

@@ -80,13 +80,18 @@ static void doubt_totals(struct estate_row row) {
   const enum row_kind *kinds = row.source->kinds;
   enum estate_field field = estate_size_field(row.source);
   uint64_t all = 0, above = 0;
-  for (row.index = 0; row.index < row.source->file->row_count; row.index++)
+  size_t end = row.source->file->row_count;
+  while (end > 0 && kinds[end - 1] != ROW_TOTAL)
+    end--;
+  for (row.index = 0; end > 0 && row.index < row.source->file->row_count; row.index++)
     all += kinds[row.index] <= ROW_BARE ? estate_optional_size(&row, field, 0) : 0;
-  for (row.index = 0; row.index < row.source->file->row_count; row.index++) {
+  for (row.index = 0; row.index < end; row.index++) {
     uint64_t size = estate_optional_size(&row, field, 0), sum = above > 0 ? above : all;
     if (kinds[row.index] == ROW_TOTAL && size > sum + sum / 50 && !facts_sizes_agree(size, all) &&
-        estate_given_row(&row, FIELD_NAME) != GIVEN_ROW_NOTHING)
+        estate_given_row(&row, FIELD_NAME) != GIVEN_ROW_NOTHING) {
       doubt_total(&row);
+      return;
+    }
     above = kinds[row.index] >= ROW_SUBTOTAL ? 0 : above + size;
   }
 }
