@@ -157,12 +157,27 @@ class Planner:
         folder = Path(str(self.seed), str(self.folders))
         folder.mkdir(parents=True)
         tables = [table.shuffled(self.dice) for table in tables]
-        if len(tables[0].rows) > 1 and not as_files and self.dice.random() < 0.3:
+        is_split = len(tables[0].rows) > 1 and not as_files and self.dice.random() < 0.3
+        if is_split:
             tables[:1] = [replace(tables[0], rows=tables[0].rows[:1]), replace(tables[0], name="more", rows=tables[0].rows[1:])]
         self.dice.shuffle(tables)
         if not as_files and self.dice.random() < 0.3:
-            return folder, [write_workbook(folder, tables)]
-        return folder, [self.dice.choice((write_csv, write_csv, write_json))(folder, table) for table in tables]
+            names = [write_workbook(folder, tables)]
+        else:
+            names = [self.dice.choice((write_csv, write_csv, write_json))(folder, table) for table in tables]
+        return self.with_all_added(folder, names) if is_split else (folder, names)
+
+    def with_all_added(self, folder, names):
+        """Tables with different VMs get a question, and with a third table, perhaps another."""
+        options = []
+        for _ in range(3):
+            done = subprocess.run([WSFCSIM, "import", *names, *options], cwd=folder, capture_output=True, text=True, check=False)
+            advice = re.search(r"count both with --table '?([^' ]+=add)", done.stderr)
+            if advice is None:
+                break
+            options += ["--table", advice[1]]
+        self.expect(options != [], (folder, names), LOSE, "unites different lists of VMs without a question")
+        return folder, [*names, *options]
 
     @staticmethod
     def ask(files, question, *options):
