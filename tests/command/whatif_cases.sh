@@ -19,7 +19,8 @@ expect 1 'losing H1 leaves A without memory' ask dynamic-shrunk.csv hosts.csv --
 expect 1 'A \(starts with 4 GiB, demands 40 GiB\)' ask dynamic-grown.csv hosts.csv --lose H1
 expect 1 ' 4.00:1 +A \(.*fewer logical processors' ask wide-machine.csv wide-machine-hosts.csv --lose H1
 expect 1 '^2 hosts .* [5-8]\.[0-9] h \([0-9. to]*\)$' ask not-clustered.csv hosts.csv --year --jobs 1
-expect 0 '^No failover .*: DC\.$' ask not-clustered.csv hosts.csv --lose each
+printf 'Host,MemoryGB,State\nH1,64,Up\nH2,64,Up\n' >both-up.csv
+expect 0 '^No failover .*: DC\.$' ask not-clustered.csv both-up.csv --lose each
 # The VM L2 is not clustered, so it is lost with H2 and needs no processors of H1: (4 + 4 + 8) / 8.
 printf '%s\n' 'host H1 memory=64GiB processors=8' 'host H2 memory=64GiB processors=8' 'network LAN bandwidth=10Gbit' \
   'vm A on H1 memory=4GiB processors=4' 'vm B on H2 memory=4GiB processors=4' 'vm L1 on H1 memory=4GiB processors=8' \
@@ -33,7 +34,7 @@ expect 0 'DC is down for up to 10\.[0-9] min \(not clustered\)' first_line not-c
 expect 1 '^1 VM is left out .*: B\. For the other VMs: N\+1' ask overcommitted.csv hosts.csv --anyway --lose each --out left
 expect 0 '"verdict bad">1 VM is left out[^<]*: B\.' cat left/report.html
 printf 'VM,Host,State,MemoryGB\nA,H1,Running,8\nB,H2,Off,0\n' >off.csv
-expect 0 '^1 VM is left out \(off, .*: B\.$' ask off.csv hosts.csv --lose each
+expect 0 '^1 VM is left out \(off, .*: B\.$' ask off.csv both-up.csv --lose each
 sed 's/Off,0/Running,0/' off.csv >unknown.csv
 expect 1 '^1 VM is left out .*: B\. For the other VMs' ask unknown.csv hosts.csv --lose each
 
@@ -85,9 +86,10 @@ expect 0 '^4 more VMs .* The processor ratio decides' ask wide.csv large.csv --h
 printf 'VM,Host,State,MemoryGB\nA,H1,Running,16\nB,H1,Off,60\nC,H1,Off,60\n' >mostly-off.csv
 expect 0 '^2 hosts .* 2 VMs with 120 GiB are off' first_line mostly-off.csv --size --host-memory 100GiB
 expect 0 '^3 hosts with 100 GiB' first_line mostly-off.csv --size --host-memory 100GiB --include-off
-expect 0 '^3 hosts are needed' first_line mostly-off.csv three.csv --size --include-off
-expect 0 '^11 more VMs' first_line mostly-off.csv three.csv --headroom 16GiB
-expect 0 '^[1-3] more VM' first_line mostly-off.csv three.csv --headroom 16GiB --include-off
+sed '1s/$/,State/; 2,$s/$/,Up/' three.csv >three-up.csv
+expect 0 '^3 hosts are needed' first_line mostly-off.csv three-up.csv --size --include-off
+expect 0 '^11 more VMs' first_line mostly-off.csv three-up.csv --headroom 16GiB
+expect 0 '^[1-3] more VM' first_line mostly-off.csv three-up.csv --headroom 16GiB --include-off
 printf 'VM,Cluster,MemoryGB\nA,Prod,96\nB,Prod,96\nC,Test,8\nD,DMZ,8\n' >clusters.csv
 expect 0 '^Inventory: 3 running VMs with 200 GiB' ask clusters.csv --size --host-memory 128GiB --cluster Prod --cluster Test
 expect 0 '^host MORE1 memory=1024GiB .*reserve=128GiB' \

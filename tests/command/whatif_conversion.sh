@@ -109,16 +109,18 @@ expect 0 "^2 running VMs .*$alone" all standalone-vinfo.csv standalone-vhost.csv
 
 # --- columns ---
 size() { ask --size --host-memory 128GB "$@"; }
-for header in Quantity Qty Count Instances '# of VMs' Anzahl 'Planned vCPUs' 'Target RAM (TB)' 'Max memory (TB)'; do
+for header in Quantity Qty Count Instances '# of VMs' Anzahl 'Target RAM (TB)' 'Max memory (TB)'; do
   sed "1s/Quantity/$header/" quantity.csv >list.csv
-  expect 0 '' size list.csv
-  expect 0 '' grep -F "the column '$header' is not read" answer
+  expect 3 '^Not checked' size list.csv
+  expect 0 '' grep -F "the figures in the column '$header' are not counted" answer
 done
+sed '1s/Quantity/Planned vCPUs/' quantity.csv >list.csv
+expect 0 "^2 hosts .*not read: the column 'Planned vCPUs'" size list.csv
 table list.csv 'VM,vCPU,RAM (GB),Qty,Used memory (MB),Memory usage %,CPU MHz,NIC count,cpu' A,2,8,1,4096,50,2400,2,0.125
-expect 0 '' size list.csv
-never 'not read'
+expect 0 "^2 hosts .*not read: .*'Used memory \\(MB\\)'" size list.csv
+never Qty
 expect 0 '' size quantity.csv --column Quantity=nothing
-never 'not read'
+never 'not read|Quantity'
 if "$wsfcsim" import "$root/tests/vectors/estate/get-vm.json" --host-memory 1TB >scenario 2>notes; then # it can read JSON
   expect 0 '^4 hosts .*run on Proxmox VE' size guests.json
 fi

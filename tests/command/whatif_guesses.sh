@@ -26,35 +26,27 @@ pooled() { collected cluster.spacesDirect true "$@"; }
 
 input_for() {
   case $1 in
-  PLACEMENT) echo runs-on.csv hosts-3.csv ;;
+  PLACEMENT) cut -d, -f1,3- runs-on.csv >vms.csv && echo vms.csv hosts-3.csv ;;
   VM_STATE) vms MemoryGB A,H1,4 ;;
   ONE_VM) echo row-per-disk.csv hosts-2.csv ;;
   SAME_NAME) vms MemoryGB A,H1,4 A,H2,4 ;;
   SEVERAL_FILES) cp one-off.csv again.csv && echo one-off.csv again.csv hosts-2.csv ;;
   NO_CLUSTER) vms MemoryGB,Cluster A,H1,4,One B,H9,4, && echo --cluster One ;;
-  SUM) vms MemoryGB A,H1,4 B,H2,4 Everything,,8 ;;
   KIND_OF_LIST | SOCKETS) echo sockets.csv hosts-2.csv --place ;;
   GROWN) vms MemoryStartupGB,MemoryAssignedGB A,H1,4,8 ;;
   STARTUP_ONLY) vms MemoryStartupGB,Dynamic A,H1,4,True ;;
   STARTUP_LOWERED) vms MemoryStartupGB,MemoryAssignedGB A,H1,100,50 B,H1,100,50 ;;
   PRIORITY) vms MemoryGB,Priority A,H1,4,5 ;;
   RESTART_PRIORITY | RULES | FEATURES) echo rv-vinfo.csv rv-vhost.csv ;;
-  QUANTITY) vms MemoryGB,Qty A,H1,4,2 ;;
-  LARGER) vms 'MemoryGB,Target RAM' A,H1,4,8 ;;
   OVERCOMMITTED) vms MemoryGB,Powerstate A,H1,100,poweredOn B,H1,100,poweredOn ;;
   OWNER) table groups.csv Name,OwnerNode A,H2 && echo one-off.csv hosts-2.csv groups.csv ;;
-  HOST_NAME) table hosts.csv Host,MemoryGB old-hyperv1,64 H2,64 && vms MemoryGB A,hyperv1,4 | sed 's/hosts-2/hosts/' ;;
+  HOST_NAME) table hosts.csv Host,MemoryGB old-hyperv1,64 H2,64 && vms MemoryGB A,hyperv1,4 B,H2,4 | sed 's/hosts-2/hosts/' ;;
   HOST_ADDED) vms MemoryGB A,H9,4 && echo --host-memory 64GiB ;;
   HOST_STATE) hosts Host,MemoryGB,Status H1,128, H2,128,Up ;;
-  UNREAD_STATE) hosts Host,MemoryGB,Health H1,128,Broken H2,128,OK ;;
-  ODD_STATE) hosts Host,MemoryGB,Ping H1,128,Success H2,128,TimedOut H3,128,Success ;;
-  UNREAD_SIZES) echo "$root/tests/vectors/inventories/unread-sizes.xlsx" ;;
-  REMARK) hosts Host,MemoryGB H1,128 H2,128 'H2 has only 48 GB,' ;;
-  HEADING) hosts Host,MemoryGB H1,128 'Second site,' H2,128 ;;
-  SMALLER) hosts 'Host,MemoryGB,Usable RAM' H1,128,124 H2,128,48 ;;
-  TOTAL) vms MemoryGB A,H1,4 B,H2,4 Total,,64 ;;
-  UNLISTED) table resources.csv Name,OwnerGroup 'Virtual Machine Z,Z' && echo one-off.csv hosts-2.csv resources.csv ;;
-  NO_NODE) hosts Host,MemoryGB H1,128 H2,128 H3,128 ;;
+  UNREAD) hosts Host,MemoryGB,Ping H1,128,Success H2,128,TimedOut ;;
+  ADDED) sed '/^H1/d; s/^H2/H3/' hosts-2.csv >more.csv && echo one-off.csv hosts-2.csv more.csv ;;
+  MERGED) vms MemoryGB,Cluster A,H1,4,One B,H2,4,Two && echo --cluster One --cluster Two ;;
+  NO_NODE) hosts Host,MemoryGB,State H1,128,Up H2,128,Up H3,128,Up ;;
   NO_ROLE) table groups.csv Name,OwnerNode A,H1 && echo one-off.csv hosts-2.csv groups.csv ;;
   UNREACHABLE) hosts Host,MemoryGB,Status H1,128,NotResponding H2,128,Up ;;
   HYPERVISOR) vms MemoryGB,Hypervisor A,H1,4,KVM | xargs "$wsfcsim" import >kvm.scn 2>/dev/null && echo kvm.scn ;;
@@ -71,7 +63,6 @@ input_for() {
   QUARANTINE) hosts 'Host,MemoryGB,in Quarantine Mode' H1,128,True H2,128,False ;;
   TIERED_MEMORY) hosts 'Host,MemoryGB,Memory Tiering Type' H1,128,softwareTiering H2,128,noTiering ;;
   VSAN_DOMAINS) hosts 'Host,MemoryGB,vSAN Fault Domain Name' H1,128,East H2,128,East ;;
-  MISSING_VMS) hosts 'Host,MemoryGB,# VMs' H1,128,20 H2,128,20 ;;
   UNHEALTHY) collected 'volumes[0].state' '"Failed"' ;;
   PLACED_ANEW) collected version 1 && echo --place --anyway ;;
   OWN_PERIOD) collected 'roles[3].properties.ResiliencyPeriod' 60 && echo --place --anyway ;;

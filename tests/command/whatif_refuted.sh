@@ -80,7 +80,7 @@ table hosts.csv 'Host,MemoryGB,vSAN Fault Domain Name' esx1,768,first esx2,768,s
 expect 0 '^N\+1' lose busy-vinfo.csv hosts.csv
 never 'whole domain'
 echo esx3,768,Second >>hosts.csv
-expect 0 'domains of 2 hosts are not read' lose busy-vinfo.csv hosts.csv
+expect 0 'domains of 2 hosts are not read' lose busy-vinfo.csv hosts.csv --row esx3=up
 
 # Hyper-V's CPUUsage is a share of the host, unless a VM is too small for that.
 table hosts.csv Name,MemoryCapacityGB,LogicalProcessorCount H1,128,16 H2,128,16
@@ -160,6 +160,6 @@ expect 0 '' all vms.csv hosts.csv
 mark lose OK
 for cells in 400000,20 98304,90; do
   reported $cells
-  expect 0 'VMs may be missing' lose vms.csv hosts.csv
+  expect 3 '^Not checked: .*VMs may be missing' lose vms.csv hosts.csv
 done
 [ "$bad" = 0 ]

@@ -59,13 +59,16 @@ refuses '^and 3 more errors$' many.csv hosts.csv
 # --- totals ---
 imports "$two; A on H1 40GiB; B on H2 40GiB" too-full.csv hosts-with-total.csv
 imports "$two; B on H1 8GiB; A on H2 4GiB" machines-with-total.csv hosts.csv
-for label in Yhteensä 'Összesen:' '' 'All hosts'; do
+table sum.csv Host,MemoryGB H1,64 H2,64 ,128
+imports "$two" sum.csv
+shows "^sum.csv:4: '' is a total; skipped$"
+# Without a known word for total, the sum could as well be a large host.
+for label in Yhteensä 'Összesen:' 'All hosts' H3; do
   table sum.csv Host,MemoryGB H1,64 H2,64 "$label,128"
-  imports "$two" sum.csv
-  shows '^sum.csv:4: .* is the sum of the rows above it; skipped$'
+  refuses "sum.csv:4: '$label' is the sum of all other rows; leave it out with --row '?$label=nothing" sum.csv
+  imports "$two" sum.csv --row "$label=nothing"
 done
-table large.csv Host,MemoryGB H1,64 H2,64 H3,128
-imports "$two; H3 128GiB" large.csv
+imports "$two; H3 128GiB" sum.csv --row H3=up
 table planets.csv Host,MemoryGB mars,64 venus,64 jupiter,128
 table on-jupiter.csv VM,Host,MemoryGB A,mars,4 B,mars,4 sql,jupiter,8
 imports 'mars 64GiB; venus 64GiB; jupiter 128GiB; A on mars 4GiB; B on mars 4GiB; sql on jupiter 8GiB' \
@@ -93,7 +96,7 @@ table list3.csv Name,State,MemoryGB H1,Up,64 H2,Up,64
 imports "$two; A on H1 40GiB; B on H2 40GiB" list1.csv too-full.csv
 imports "$two; A on H1 40GiB; B on H2 40GiB" list3.csv too-full.csv
 imports "$two; A on H1 4GiB" list2.csv hosts.csv
-refuses 'list1.csv: the rows could be VMs or hosts' list1.csv list2.csv
+refuses 'list1.csv: the rows could be VMs, hosts or other servers: say which with --table list1.csv=vms' list1.csv list2.csv
 
 # --- names of hosts ---
 imports 'esxnorthprod01 64GiB; A on esxnorthprod01 4GiB' long-host-name.csv --host-memory 64GiB

@@ -32,10 +32,10 @@ table thousands.csv Host,MemoryMB H1,65.536 H2,65.536
 imports "$two" thousands.csv
 
 # --- a last row that looks like a sum ---
-table sum.csv VM,MemoryGB,CPUs WEB,8,2 APP,8,2 SQL,16,8
-imports "$two; SQL on H1 16GiB processors=8; APP on H2 8GiB processors=2; WEB on H2 8GiB processors=2" sum.csv hosts.csv
-table sum.csv VM,MemoryGB,CPUs WEB,8,2 APP,8,2 SQL,16,4
-expect 0 "^N\\+1.*the row 'SQL' was skipped" "$wsfcsim" whatif sum.csv hosts.csv --lose each
+for processors in 8 4; do
+  table sum.csv VM,MemoryGB,CPUs WEB,8,2 APP,8,2 SQL,16,$processors
+  imports "$two; SQL on H1 16GiB processors=$processors; APP on H2 8GiB processors=2; WEB on H2 8GiB processors=2" sum.csv hosts.csv
+done
 
 # --- states of VMs ---
 for column in StatusString VirtualMachineStateString; do
@@ -70,7 +70,7 @@ imports "$two; A on H2 8GiB; B on H2 8GiB" homeless.csv my-hosts.csv
 
 # --- sites and racks ---
 table spread.csv VM,Host,MemoryGB A,H1,8 B,H2,8 C,H3,8
-table racks.csv Host,Site,Rack,MemoryGB H1,East,R1,64 H2,East,R2,64 H3,West,R1,64 H4,west,R1,64
+table racks.csv Host,Site,Rack,MemoryGB,State H1,East,R1,64,Up H2,East,R2,64,Up H3,West,R1,64,Up H4,west,R1,64,Up
 expect 0 '^Survived' "$wsfcsim" whatif spread.csv racks.csv --lose 'site:East,rack:R2,rack:West R1' --check
 imports "$two; H3 64GiB; H4 64GiB; A on H1 8GiB; B on H2 8GiB; C on H3 8GiB" spread.csv racks.csv
 shows '^fault domains renamed because their name was in use: East R1, West R1$'

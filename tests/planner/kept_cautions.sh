@@ -34,7 +34,7 @@ table busy.csv 'Name,MemoryCapacity,LogicalProcessorCount,CPU usage %' 'HV1,128 
 keeps 'and 20 % growth, the processor load in the files.* 216 %' 'sizeless.csv busy.csv' --size --growth 20% # 3 * 60 % * 1.2 on one host
 
 # A VM is left out until it runs.  Another VM of the same name does not stand for it.
-keeps '^1 1 VM is left out.*: BIG\.' 'sizeless.csv three.csv' --lose each
+keeps '^1 1 VM is left out.*: BIG\.' 'sizeless.csv three.csv --row HV3=up' --lose each
 printf '%s\n' 'vm BIG on HV2 memory=8GiB' 'Add-ClusterVirtualMachineRole BIG' >>imported.scn
 expect 0 '^N\+1' "$wsfcsim" whatif imported.scn --lose each --check
 table namesakes.csv Name,ComputerName,State,MemoryAssigned BIG,HV2,Running, 'BIG,HV1,Running,8 GB'

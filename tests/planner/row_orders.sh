@@ -63,7 +63,7 @@ for procedure in '' --cau; do
 done
 expect 0 '^Patching causes no downtime' ask tight-vms.csv tight-hosts.csv --patch --hosts +1
 # The rule of placement sends the small VMs to the small host, but there is no proof for other rules.
-table uneven.csv Host,MemoryGB H1,128 H2,128 H3,36
+table uneven.csv Host,MemoryGB,State H1,128,Up H2,128,Up H3,36,Up
 table lucky.csv VM,Host,MemoryGB SQL,H1,96 WEB,H1,28 A,H2,2 B,H2,2
 expect 0 '^Patching causes no downtime.* Caution: .*a drain may fail in some orders of its VMs' ask lucky.csv uneven.csv --patch
 
