@@ -210,7 +210,8 @@ static struct reply ask_after(const struct lab *lab, struct question question, u
   const char *files[] = {lab->scenario_path};
   struct verdict verdict = judge(&(struct short_question){
       .question = question, .estate = ESTATE_OPTIONS_USUAL, .files = files, .file_count = 1});
-  verdict_first_line(&verdict, &text);
+  verdict_say_answer(&verdict, &text);
+  verdict_say_cautions(&verdict, &text);
   struct reply reply = {.passes = !verdict.negative,
                         .cautions = verdict_mark(&verdict) == MARK_CAUTION &&
                                     strstr(text_get(&text), "load balancing") != NULL,
