@@ -43,7 +43,7 @@ expect 0 '^H1 .* 75 % ' ask imported.scn --lose each
 # --- what the files mean ---
 expect 1 '^Not N\+1' ask runs-on.csv hosts-3.csv --lose each
 sed '1s/Runs on/Lives at/' runs-on.csv >lives-at.csv
-expect 0 '^N\+1: .* Caution: the hosts of 6 VMs are made up' ask lives-at.csv hosts-3.csv --lose each
+expect 0 '^N\+1: .* Caution: H1, H2 and H3 are counted .*; the hosts of 6 VMs are made up' ask lives-at.csv hosts-3.csv --lose each
 cp out answer
 expect 1 '' grep Proved answer
 expect 1 '^Not N\+1' ask lives-at.csv hosts-3.csv --lose each --column 'lives at=host'
@@ -117,8 +117,8 @@ expect 0 '^Nothing, but read the cautions\.$' all row-per-disk.csv hosts-3.csv -
 # --- several clusters ---
 table vms.csv VM,Host,Cluster,State,MemoryGB A,H1,Light,Running,8 B,H3,Full,Running,80 C,H4,Full,Running,80 \
   'D,H5,Test Cluster,Running,40'
-table hosts.csv Host,Cluster,MemoryGB,State H1,Light,128,Up H2,Light,128,Up H3,Full,128,Up H4,Full,128,Up \
-  'H5,Test Cluster,128,Up' 'H6,Test Cluster,128,Up'
+# The idle hosts H2 and H6 get no caution, because an export gives their cluster.
+table hosts.csv Host,Cluster,MemoryTotalGB H1,Light,128 H2,Light,128 H3,Full,128 H4,Full,128 'H5,Test Cluster,128' 'H6,Test Cluster,128'
 expect 1 '^# Test Cluster with' all vms.csv hosts.csv --out several
 cp out answer
 expect 0 '^Full 2 65 % no 3 none To .*;Test Cluster 2 16 % yes 2 1 VM of 64 GiB Nothing, but read the cautions\.;Light 2 3 % yes ' \
