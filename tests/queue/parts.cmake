@@ -201,6 +201,7 @@ part(web/site-links full NEEDS build/profiled build/planner-page RUN sh tests/ma
 set(planner_needs build/planner-page)
 set(planner_input_needs build/planner-page)
 set(planner_report_needs build/planner-page)
+set(planner_questions_needs build/planner-page)
 set(site_needs web/site-links)
 set(server_needs build/powershell)
 file(GLOB page_tests RELATIVE ${root}/clients/web/tests ${root}/clients/web/tests/*.test.ts)

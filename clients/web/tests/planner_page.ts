@@ -1,4 +1,5 @@
 // Opens the planner page in Chromium, and works it as a planner would.
+import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -20,13 +21,19 @@ export function writeInput(name: string, content: string | Buffer): string {
   return name;
 }
 
-/** Packs rows as the sheets of a workbook. */
-export function writeWorkbook(name: string, sheets: Record<string, (string | number)[][]>): string {
+/** Packs rows as the sheets of a workbook. `hidden` has the first cells of the rows to hide. */
+export function writeWorkbook(
+  name: string,
+  sheets: Record<string, (string | number)[][]>,
+  hidden: unknown[] = [],
+): string {
   const parts = join(folder, `${name}.parts`);
   const cell = (value: string | number) =>
     typeof value === 'number'
       ? `<c><v>${value}</v></c>`
       : `<c t="inlineStr"><is><t>${value.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</t></is></c>`;
+  const row = (cells: (string | number)[]) =>
+    `<row${hidden.includes(cells[0]) ? ' hidden="1"' : ''}>${cells.map(cell).join('')}</row>`;
   const schema = 'http://schemas.openxmlformats.org';
   const relations = `${schema}/officeDocument/2006/relationships`;
   const relation = (id: string, type: string, target: string) =>
@@ -44,7 +51,7 @@ export function writeWorkbook(name: string, sheets: Record<string, (string | num
   for (const [sheet, rows] of Object.entries(sheets))
     files[`xl/${sheet}.xml`] =
       `<worksheet xmlns="${schema}/spreadsheetml/2006/main"><sheetData>` +
-      `${rows.map((row) => `<row>${row.map(cell).join('')}</row>`).join('')}</sheetData></worksheet>`;
+      `${rows.map(row).join('')}</sheetData></worksheet>`;
   for (const [path, xml] of Object.entries(files)) {
     mkdirSync(join(parts, path, '..'), { recursive: true });
     writeFileSync(join(parts, path), xml);
@@ -81,7 +88,7 @@ export class PlannerPage {
 
   /** Chooses files in place of the present ones. */
   async choose(...names: string[]): Promise<void> {
-    const remove = this.page.getByRole('button', { name: /^Remove / });
+    const remove = this.page.locator('.files .heading').getByRole('button', { name: /^Remove / });
     while ((await remove.count()) > 0) await remove.first().click();
     await this.page.locator('main input[type=file]').setInputFiles(names.map((name) => join(folder, name)));
   }
@@ -129,6 +136,18 @@ export class PlannerPage {
       .locator('main[aria-busy=false] :is(.report, [role=alert], .question)')
       .first()
       .waitFor({ timeout: 300_000 });
+  }
+
+  /** The text of the box at the top, or '' if it has no question. */
+  async question(): Promise<string> {
+    await this.finished();
+    return (await this.page.locator('.question').allInnerTexts()).join('');
+  }
+
+  /** Clicks the first such button of that question. */
+  async answer(name: string | RegExp): Promise<void> {
+    assert.notEqual(await this.question(), '');
+    await this.page.locator('.question').getByRole('button', { name, exact: true }).first().click();
   }
 
   async failure(): Promise<string> {
