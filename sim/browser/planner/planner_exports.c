@@ -60,6 +60,7 @@ static void tell(void *context, size_t done, size_t all) {
 }
 
 EXPORT(begin) enum page_outcome planner_begin(void) {
+  asked.estate.has_buttons = true;
   asked.files = page_files_names(&asked.file_count);
   assert(asked.file_count > 0);
   const char *mistake = short_question_check(&asked);
@@ -155,6 +156,7 @@ EXPORT(standing) enum page_outcome planner_standing(const char *date, const char
   put_warnings(json);
   put_clusters(&overview.clusters, json);
   json_put_sequence(json, "tables", &overview.tables);
+  json_put_sequence(json, "listQuestions", &overview.questions);
   if (overview.answered > 0 && !has_failed)
     put_report(date, entries, json);
   json_end_object(json);

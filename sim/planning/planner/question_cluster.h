@@ -34,18 +34,23 @@ struct question_cluster {
   struct text failed_lines;    /* of the scenario; see set_up_report.record */
   struct string_list clusters; /* see struct estate */
   bool has_more_clusters, name_is_repeated;
-  struct text tables; /* see struct estate */
+  struct text tables, questions; /* see struct estate */
+  bool has_question;             /* the error is a question about the lists */
   struct text error;
   struct text not_working; /* with --all: why the inventory's own hosts cannot be used, if no new
                               ones are given */
-  const char *needs;       /* the option that would end the error, or NULL */
+  const char *needs;       /* the option whose value the files lack, or NULL */
 };
 
 /* For --size and --all, an inventory needs no hosts that its VMs fit on.  Returns false and sets
  * cluster->error on failure.  Free the cluster in both cases. */
 bool question_cluster_read(struct question_cluster *cluster, const struct short_question *question);
 
-/* The same for a cluster that is empty but for its commands. */
+/* Like question_cluster_read(), but only imports the inventory files and builds no world. */
+bool question_cluster_import(struct question_cluster *cluster,
+                             const struct short_question *question);
+
+/* Like question_cluster_read(), for a cluster that is empty but for its commands. */
 bool question_cluster_build(struct question_cluster *cluster);
 
 /* Whether the files list several clusters, and the options take neither one nor all together. */

@@ -219,7 +219,8 @@ static bool size_and_build(const struct turn *turn) {
   inquiry_close(&planning.inquiry); /* the page is short of memory */
   planning.inquiry = (struct inquiry){0};
   if (input->not_working.used > 0) {
-    text_format(&input->not_working, "%s%s", ok ? "" : "\n", text_get(&input->error));
+    if (!ok && asked.todays_memory == 0) /* else its error would ask for the memory again */
+      text_format(&input->not_working, "\n%s", text_get(&input->error));
     text_clear(&input->error);
     text_add(&input->error, text_get(&input->not_working));
   }
@@ -227,6 +228,30 @@ static bool size_and_build(const struct turn *turn) {
        report_subject_build(subject, &turn->asked, &planning, turn->report);
   planning_question_free(&planning);
   return ok;
+}
+
+static void keep_tables(struct overview *overview, const struct question_cluster *input) {
+  text_clear(&overview->tables);
+  text_add(&overview->tables, text_get(&input->tables));
+}
+
+/* The rows of a cluster are checked only when it is chosen.  If they show that a list is out of
+ * date, the other clusters must not have shown a verdict, so the page reads all of them first. */
+static void collect_questions(struct overview *overview) {
+  struct short_question asked = *overview->request.asked;
+  text_clear(&overview->questions);
+  for (size_t i = 0; i < overview->count && overview->refusal.used == 0; i++) {
+    struct question_cluster input;
+    asked.estate.clusters = (struct given_names){1, {overview->reports[i].name}};
+    if (!question_cluster_import(&input, &asked) && input.has_question) {
+      text_add(&overview->refusal, text_get(&input.error));
+      keep_tables(overview, &input);
+    }
+    if (overview->questions.used > 0 && input.questions.used > 0)
+      text_add(&overview->questions, ",");
+    text_add(&overview->questions, text_get(&input.questions));
+    question_cluster_free(&input);
+  }
 }
 
 /* Returns false if the files have turned out to list several clusters. */
@@ -238,8 +263,9 @@ static bool prepare(struct turn *turn) {
     string_list_free(&overview->clusters);
     overview->clusters = input->clusters;
     input->clusters = (struct string_list){0};
-    text_clear(&overview->tables);
-    text_add(&overview->tables, text_get(&input->tables));
+    keep_tables(overview, input);
+    text_clear(&overview->questions);
+    text_add(&overview->questions, text_get(&input->questions));
     if ((input->name_is_repeated ||
          question_cluster_must_choose(&turn->asked, &overview->clusters)) &&
         !input->has_more_clusters && open_reports(overview, &overview->clusters))
@@ -259,10 +285,8 @@ static bool prepare(struct turn *turn) {
                   : report_subject_build(&overview->subject, &turn->asked, NULL, turn->report));
   if (ok || is_stopped(overview))
     return true;
-  if (overview->count > 1) { /* the rows of a cluster are checked only when it is chosen */
-    text_clear(&overview->tables);
-    text_add(&overview->tables, text_get(&input->tables));
-  }
+  if (overview->count > 1 && overview->refusal.used == 0)
+    keep_tables(overview, input);
   overview->needs = overview->needs != NULL ? overview->needs : input->needs;
   for (enum question_id i = 0; i < QUESTION_COUNT; i++)
     if (turn->report->answers[i].state == ANSWER_PENDING)
@@ -290,6 +314,8 @@ bool overview_answer_next(struct overview *overview) {
   while (turn.report->answers[question].state == ANSWER_PENDING &&
          overview->subject.cluster == NULL && !prepare(&turn)) {
     report_subject_free(&overview->subject);
+    if (turn.asked.estate.has_buttons)
+      collect_questions(overview);
     turn = begin_turn(overview);
   }
   if (turn.report->answers[question].state == ANSWER_PENDING && !is_stopped(overview))
@@ -305,6 +331,9 @@ bool overview_answer_next(struct overview *overview) {
 /* --- all questions --- */
 
 bool overview_has_failed(const struct overview *overview, struct text *error) {
+  text_add(error, text_get(&overview->refusal));
+  if (overview->refusal.used > 0)
+    return true;
   for (size_t i = 0; i < overview->count * QUESTION_COUNT; i++)
     if (overview->reports[i / QUESTION_COUNT].answers[i % QUESTION_COUNT].state != ANSWER_MISSING)
       return false;
@@ -365,5 +394,7 @@ void overview_free(struct overview *overview) {
   free(overview->reports);
   report_subject_free(&overview->subject);
   text_free(&overview->tables);
+  text_free(&overview->questions);
+  text_free(&overview->refusal);
   string_list_free(&overview->clusters);
 }

@@ -25,7 +25,8 @@ struct overview {
   size_t answered;               /* questions, of one cluster after another */
   struct report_subject subject; /* of the next question */
   struct string_list clusters;   /* see struct estate */
-  struct text tables;            /* see struct estate */
+  struct text tables, questions; /* see struct estate; several clusters can repeat a question */
+  struct text refusal;           /* the error of a question that leaves no cluster a report */
   const char *needs;             /* an option without which a cluster has no report, or NULL */
   bool has_failed_trials;
 };
