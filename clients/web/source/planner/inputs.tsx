@@ -13,6 +13,10 @@ import {
 
 const COLLECTOR = 'Export-WsfcsimInventory.ps1';
 
+export function lastChanged(file: File): string {
+  return new Date(file.lastModified).toLocaleDateString(undefined, { dateStyle: 'medium' });
+}
+
 export function ChooseFiles({ label, main }: { label: string; main?: boolean }) {
   const input = useRef<HTMLInputElement>(null);
   return (

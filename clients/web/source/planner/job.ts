@@ -43,6 +43,33 @@ export interface Table {
   columns: Column[];
 }
 
+export interface ListAnswer {
+  label: string;
+  option: '--table' | '--column' | '--row';
+  value: string;
+  /** For "Not in the files" and the report. */
+  description: string;
+  /** The names that only this table has, as a sentence; or ''. */
+  detail: string;
+  file: string;
+  /** The answer leaves out the whole file. */
+  removesFile: boolean;
+}
+
+/** sim/planning/import/list_questions.h describes the topics. */
+export interface ListQuestion {
+  topic: 'kind' | 'overlap' | 'total' | 'unit' | 'host' | 'figure' | 'error' | 'remark';
+  title: string;
+  /** The reason. If the files could not be read, it is also a line of Table.errors. */
+  text: string;
+  /** A Table.name. */
+  table: string;
+  answers: ListAnswer[];
+}
+
+/** The questions that come in place of the report. */
+export const BLOCKING_TOPICS: ListQuestion['topic'][] = ['kind', 'overlap', 'total', 'unit'];
+
 /** HTML, in which the simulator has escaped all text. */
 export interface Report {
   article: string;
@@ -63,6 +90,8 @@ export interface Standing {
   warnings: string[];
   clusters: ListedCluster[];
   tables: Table[];
+  /** Several clusters can have the same one. */
+  listQuestions: ListQuestion[];
   report?: Report;
 }
 

@@ -6,13 +6,15 @@ import { download } from '../state/download';
 import '../style/colours.css';
 import { Form } from './form';
 import { About, Clusters, Welcome } from './inputs';
-import type { Report } from './job';
+import { BLOCKING_TOPICS, type Report } from './job';
+import { FirstQuestion, questionsAbout, Remarks } from './list_questions';
 import {
   activity,
   addFiles,
   calculate,
   failure,
   files,
+  formVersion,
   isUnsettled,
   report,
   standing,
@@ -122,13 +124,19 @@ function Failure() {
 function Result() {
   const shown = report.value;
   const hasErrors = tables.value.some((table) => errorsOf(table).length > 0);
-  const question = openQuestion();
-  const hasFailed = failure.value !== undefined && question === undefined;
+  const blocking = questionsAbout(...BLOCKING_TOPICS);
+  const needed = blocking.length === 0 ? openQuestion() : undefined;
+  const hasFailed = failure.value !== undefined && blocking.length === 0 && needed === undefined;
   return (
     <>
       {shown === undefined && <h1 class="unseen">Cluster planning report</h1>}
-      {question !== undefined && <Question key={question} option={question} />}
+      <FirstQuestion questions={blocking} />
+      {needed !== undefined && <Question key={needed} option={needed} />}
+      {needed === undefined && shown !== undefined && (
+        <FirstQuestion questions={questionsAbout('host', 'figure')} />
+      )}
       {(hasFailed || (isUnsettled.value && hasErrors)) && <Failure />}
+      {shown !== undefined && <Remarks />}
       {standing.value?.warnings.map((warning) => (
         <p key={warning} class="notice" role="status">
           {inPageWords(warning)}
@@ -153,7 +161,7 @@ function Page() {
           {!isUnsettled.value && <Reading />}
           <Answers />
           <Clusters />
-          <Form />
+          <Form key={formVersion.value} />
           <About />
         </aside>
       )}

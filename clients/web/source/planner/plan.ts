@@ -3,7 +3,8 @@ import { batch, computed, signal } from '@preact/signals';
 import { errorText } from '../format';
 import { decodeBase64, embedded, workerAddress } from '../worker/embedded';
 import { prepareFiles } from '../worker/sent_file';
-import type { Job, ListedCluster, News, Option, Report, Standing, Table } from './job';
+import { type Decision, decisions, withDecision } from './decisions';
+import type { Job, ListedCluster, ListQuestion, News, Option, Report, Standing, Table } from './job';
 import { describeOption } from './wording';
 
 export const SAMPLE_FILES = ['sample-vms.csv', 'sample-hosts.csv'];
@@ -24,15 +25,8 @@ export const isUnsettled = signal(false);
 /** The files that have taken the place of an earlier one of their name. */
 export const replacements = new WeakSet<File>();
 
-/** What the planner has said that a table or a column means. It ends with its file. */
-interface Assignment {
-  file: string;
-  option: '--table' | '--column';
-  subject: string;
-  meaning: string;
-  description: string;
-}
-const assignments = signal<Assignment[]>([]);
+/** A new value empties the form. */
+export const formVersion = signal(0);
 
 /** What the planner has answered about values that the files lack. It ends when they may have come. */
 export const answers = signal<Option[]>([]);
@@ -41,6 +35,11 @@ export const answers = signal<Option[]>([]);
 export const whenReady = signal<((report: Report) => void) | undefined>(undefined);
 
 export const report = computed(() => standing.value?.report);
+
+export const listQuestions = computed((): ListQuestion[] => {
+  const all = standing.value?.listQuestions ?? [];
+  return [...new Map(all.map((question) => [question.text, question])).values()];
+});
 
 let options: Option[] = [];
 let isSample = false;
@@ -87,10 +86,17 @@ function takeStanding(news: Standing): void {
   standing.value = news;
   trials.value = { done: 0, all: 0 };
   if (news.answered === 0) return;
-  tables.value = news.tables.map((table) => withLaterErrors(table, news.error));
+  // The page asks for what the files lack, and does not call it an error.
+  tables.value = news.tables.map((table) => (news.needs ? table : withLaterErrors(table, news.error)));
   isUnsettled.value = news.error !== undefined;
   if (news.error !== undefined) failure.value = { text: news.error };
   if (news.next === undefined) finish();
+}
+
+/** For a job that has ended before it read the files. Their last errors may be about a removed file. */
+function forgetErrors(): void {
+  tables.value = tables.value.map((table) => ({ ...table, errors: [] }));
+  isUnsettled.value = false;
 }
 
 function receive(news: News): void {
@@ -98,6 +104,7 @@ function receive(news: News): void {
     trials.value = news.trials;
   } else if ('failure' in news) {
     failure.value = { text: news.failure, option: news.option ?? /^(--[a-z-]+): /.exec(news.failure)?.[1] };
+    if (standing.value === undefined) forgetErrors();
     finish();
   } else {
     takeStanding(endedByDisagreement(news.standing));
@@ -119,13 +126,10 @@ function startWorker(): void {
   ];
   const job: Omit<Job, 'files'> = {
     modules: [embedded('planner.wasm'), embedded('libcsv.wasm')],
-    options: [
-      ...assignments.value.map(({ option, subject, meaning }): Option => [option, `${subject}=${meaning}`]),
-      ...entered,
-    ],
+    options: [...decisions.value.map(({ option, value }): Option => [option, value]), ...entered],
     date: today(),
     entries:
-      [...assignments.value.map(({ description }) => description), ...entered.map(describeOption)].join(
+      [...decisions.value.map(({ description }) => description), ...entered.map(describeOption)].join(
         '\n',
       ) || 'None',
   };
@@ -166,17 +170,20 @@ function readAgain(): void {
   calculate();
 }
 
+function clearForm(): void {
+  options = answers.value = [];
+  whenReady.value = undefined;
+  formVersion.value++;
+}
+
 function setFiles(given: File[]): void {
   const kept = new Set(files.value.filter((file) => given.includes(file)).map(({ name }) => name));
   batch(() => {
     files.value = given;
     tables.value = tables.value.filter(({ file }) => kept.has(file));
-    assignments.value = assignments.value.filter(({ file }) => kept.has(file));
+    decisions.value = decisions.value.filter((decision) => decision.files.every((name) => kept.has(name)));
     if (kept.size === 0) isUnsettled.value = false;
-    if (given.length === 0) {
-      options = answers.value = [];
-      whenReady.value = undefined;
-    }
+    if (given.length === 0) clearForm();
     readAgain();
   });
 }
@@ -205,6 +212,7 @@ export function addFiles(added: File[]): void {
       replacements.add(file);
     }
   }
+  if (isSample) clearForm();
   isSample = false;
   answers.value = [];
   setFiles(all);
@@ -225,31 +233,26 @@ export function chooseCluster(name: string, chosen: boolean): void {
   calculate();
 }
 
-/** A column goes by its number, because its header may be empty or repeated. */
-function subjectOf(table: Table, column?: number): string {
-  return column === undefined ? table.name : `${table.name}:#${column + 1}`;
-}
-
-/** What the planner has said about a table, or about one of its columns; or ''. */
-export function assignedMeaning(table: Table, column?: number): string {
-  return assignments.value.find(({ subject }) => subject === subjectOf(table, column))?.meaning ?? '';
-}
-
-/** The meaning '' withdraws what the planner has said. */
-export function assign(table: Table, column: number | undefined, meaning: string, label: string): void {
-  const subject = subjectOf(table, column);
-  const option = column === undefined ? '--table' : '--column';
-  const name = column === undefined ? table.name : `${table.name}, ${table.columns[column]?.header ?? ''}`;
-  const others = assignments.value.filter((other) => other.subject !== subject);
+function setDecisions(all: Decision[], changed: Decision): void {
+  // Only the columns of a list of VMs cannot bring the sizes of hosts.
+  const isColumnOfVms = tables.value.some(
+    ({ name, element }) => element === 'VM' && changed.subject.startsWith(`${name}:`),
+  );
   batch(() => {
-    assignments.value =
-      meaning === ''
-        ? others
-        : [...others, { file: table.file, option, subject, meaning, description: `${name}: ${label}` }];
-    // Only the columns of a list of VMs cannot bring the sizes of hosts.
-    if (column === undefined || table.element !== 'VM') answers.value = [];
-    readAgain();
+    decisions.value = all;
+    if (changed.changesTables && !isColumnOfVms) answers.value = [];
+    if (changed.changesTables) readAgain();
+    else calculate();
   });
+}
+
+export function decide(decision: Decision): void {
+  setDecisions(withDecision(decision), decision);
+}
+
+export function withdraw(decision: Decision): void {
+  const others = decisions.value.filter((other) => other !== decision);
+  setDecisions(others, decision);
 }
 
 /** It replaces an answer that was refused. Without a value, it withdraws the answer. */

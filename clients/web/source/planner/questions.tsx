@@ -1,6 +1,7 @@
 // The questions about values that the files lack, and the planner's answers.
+import { decisions } from './decisions';
 import { completed } from './fields';
-import { answer, answers, failure, hasOption, standing, tables } from './plan';
+import { answer, answers, failure, hasOption, standing, tables, withdraw } from './plan';
 import { describeOption, inPageWords } from './wording';
 
 const QUESTIONS: Record<string, { title: string; why: string; label: string; example: string }> = {
@@ -100,25 +101,40 @@ export function Question({ option }: { option: string }) {
   );
 }
 
+function GivenAnswer({ description, change }: { description: string; change: () => void }) {
+  return (
+    <div class="heading given">
+      <span>{description}</span>
+      <button type="button" class="link" aria-label={`Change ${description}`} onClick={change}>
+        Change
+      </button>
+    </div>
+  );
+}
+
 export function Answers() {
-  if (answers.value.length === 0 || hasRefusedAnswer()) return null;
+  const values = hasRefusedAnswer() ? [] : answers.value;
+  if (values.length + decisions.value.length === 0) return null;
   return (
     <section>
       <h2>Not in the files</h2>
-      {answers.value.map((given) => (
-        <div key={given[0]} class="heading">
-          <span>{describeOption(given)}</span>
-          <button
-            type="button"
-            class="link"
-            aria-label={`Change ${describeOption(given)}`}
-            onClick={() => {
-              answer(given[0]);
-            }}
-          >
-            Change
-          </button>
-        </div>
+      {decisions.value.map((decision) => (
+        <GivenAnswer
+          key={decision.value}
+          description={decision.description}
+          change={() => {
+            withdraw(decision);
+          }}
+        />
+      ))}
+      {values.map((given) => (
+        <GivenAnswer
+          key={given[0]}
+          description={describeOption(given)}
+          change={() => {
+            answer(given[0]);
+          }}
+        />
       ))}
     </section>
   );

@@ -1,7 +1,9 @@
 // "What was read": each file with its tables, their errors, and the lists that change how they are read.
-import { ChooseFiles } from './inputs';
-import type { Table } from './job';
-import { assign, assignedMeaning, files, isUnsettled, removeFile, replacements, tables } from './plan';
+import { decisionAbout, decisionOfList } from './decisions';
+import { ChooseFiles, lastChanged } from './inputs';
+import { BLOCKING_TOPICS, type Table } from './job';
+import { AnswerButtons, questionsAbout } from './list_questions';
+import { decide, files, isUnsettled, removeFile, replacements, tables, withdraw } from './plan';
 import { inPageWords } from './wording';
 
 /** The words of the option --table, and their labels. */
@@ -28,10 +30,10 @@ const MEANINGS = {
   nothing: 'Not used',
 };
 
-/** Without a list of hosts, the page asks for their memory and reports no error about it. */
+/** The box at the top has the errors that are questions. */
 export function errorsOf(table: Table): string[] {
-  const listsHosts = tables.value.some(({ element }) => element === 'host');
-  return table.errors.filter((line) => listsHosts || !line.includes('--host-memory'));
+  const asked = questionsAbout(...BLOCKING_TOPICS).map(({ text }) => text);
+  return table.errors.filter((line) => !asked.includes(line));
 }
 
 interface ListProps {
@@ -43,13 +45,14 @@ interface ListProps {
 }
 
 function MeaningList({ table, column, labels, found }: ListProps) {
-  const assigned = assignedMeaning(table, column);
-  const first = assigned === '' ? !(found in labels) && found : 'Automatic';
+  const decided = decisionAbout(table, column);
+  const first = decided === undefined ? !(found in labels) && found : 'Automatic';
   return (
     <select
-      value={assigned || (found in labels ? found : '')}
+      value={decided?.meaning ?? (found in labels ? found : '')}
       onChange={({ currentTarget: { value } }) => {
-        assign(table, column, value, labels[value] ?? '');
+        if (value !== '') decide(decisionOfList(table, column, value, labels[value] ?? ''));
+        else if (decided !== undefined) withdraw(decided);
       }}
     >
       {first !== false && <option value="">{first}</option>}
@@ -91,29 +94,13 @@ function Lists({ table }: { table: Table }) {
   );
 }
 
-/** Buttons in place of the options that the errors advise. A whole file has its own button. */
-function Fixes({ table }: { table: Table }) {
-  const advice = table.errors.join('\n').replaceAll("'\\''", "'");
-  const fix = (text: string, column: number | undefined, label: string) => (
-    <button
-      key={column}
-      type="button"
-      onClick={() => {
-        assign(table, column, 'nothing', label);
-      }}
-    >
-      {text}
-    </button>
-  );
+function ErrorLine({ line }: { line: string }) {
+  const question = questionsAbout('error').find(({ text }) => text === line);
   return (
-    <div class="fixes">
-      {table.name !== table.file && fix(`Leave out the sheet ${sheetName(table)}`, undefined, KINDS.nothing)}
-      {table.columns.map(
-        ({ header }, at) =>
-          [header, `#${at + 1}`].some((name) => advice.includes(`${table.name}:${name}=nothing`)) &&
-          fix(`Leave out the column ${header}`, at, MEANINGS.nothing),
-      )}
-    </div>
+    <>
+      <p class="error">{inPageWords(line)}</p>
+      {question !== undefined && <AnswerButtons question={question} />}
+    </>
   );
 }
 
@@ -124,7 +111,7 @@ function sheetName({ name, file }: Table): string {
 function summary(table: Table): string {
   const { element, ignored, rows, columns } = table;
   const sheet = table.name === table.file ? '' : `${sheetName(table)}: `;
-  if (assignedMeaning(table) === 'nothing') return `${sheet}Left out`;
+  if (decisionAbout(table)?.meaning === 'nothing') return `${sheet}Left out`;
   if (element === null) return sheet + (ignored === null ? 'Not read' : `Left out: ${ignored}`);
   const unused = columns.filter(({ header, used }) => header !== '' && !used).map(({ header }) => header);
   const rest = unused.length > 3 ? `${unused.length} columns` : unused.join(', ');
@@ -135,9 +122,8 @@ function summary(table: Table): string {
 function needsLists(table: Table): boolean {
   const hasMachines = tables.value.some(({ element }) => element === 'VM');
   const isBlamed = tables.value.some(({ errors }) => errors.length > 0);
-  return (
-    table.errors.some((line) => line.includes('--column')) || (isUnsettled.value && !hasMachines && !isBlamed)
-  );
+  const isNotUnderstood = table.element === null && errorsOf(table).length > 0;
+  return isNotUnderstood || (isUnsettled.value && !hasMachines && !isBlamed);
 }
 
 function TableReading({ table }: { table: Table }) {
@@ -146,11 +132,8 @@ function TableReading({ table }: { table: Table }) {
   return (
     <div class="table">
       {errors.map((line) => (
-        <p key={line} class="error">
-          {inPageWords(line)}
-        </p>
+        <ErrorLine key={line} line={line} />
       ))}
-      {errors.length > 0 && <Fixes table={table} />}
       {!isUnreadable && (
         <details open={needsLists(table)}>
           <summary>{summary(table)}</summary>
@@ -168,7 +151,7 @@ function FileReading({ file }: { file: File }) {
     (table) =>
       table.name !== file.name &&
       table.columns.length + table.errors.length === 0 &&
-      assignedMeaning(table) === '',
+      decisionAbout(table) === undefined,
   );
   const list = (items: Table[]) => items.map((table) => <TableReading key={table.name} table={table} />);
   return (
@@ -177,8 +160,7 @@ function FileReading({ file }: { file: File }) {
         <span>
           <b>{file.name}</b>{' '}
           <span class="hint">
-            {isUnsettled.value &&
-              `last changed ${new Date(file.lastModified).toLocaleDateString(undefined, { dateStyle: 'medium' })} `}
+            {isUnsettled.value && `last changed ${lastChanged(file)} `}
             {replacements.has(file) && '(replaces the earlier file of this name)'}
           </span>
         </span>

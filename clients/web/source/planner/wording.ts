@@ -9,6 +9,7 @@ const LABELS = new Map([
   ['--cluster', 'Clusters'],
   ['--column', 'What was read'],
   ['--table', 'What was read'],
+  ['--row', 'Not in the files'],
   ['--lose', 'Loss of hosts'],
   ['--size', 'Hosts needed'],
   ['--mobility', 'Live migration'],
@@ -19,12 +20,6 @@ const LABELS = new Map([
 /** What a label alone would not put right. They apply in this order. */
 const PHRASES: [RegExp, string][] = [
   [/^--(?:size|lose|patch): /gm, ''],
-  [/; correct one, or if the rows are VMs, .*/g, '. Correct one, or say that the rows are VMs.'],
-  [/; correct one, or leave one out with --table .*/g, '. Remove the list that is wrong.'],
-  [/; correct one, or [^;]*--column .*/g, '. Correct one, or change how the columns are read.'],
-  [/; --(?:table|column) .*=nothing.*/g, '.'],
-  [/; (?:(?!; ).)*--(?:table|column) .*/g, '. Say under “What was read” what the rows and columns mean.'],
-  [/--(table|column) .*?=[A-Za-z]+(?:'|&#39;|&apos;)?/g, '--$1'],
   [/(?:add it with|use|add) --host-memory(?: SIZE)?/g, 'enter the memory'],
   [/ with --all\b|, as in \+0,\+1/g, ''],
   [/\(--storage s2d\)/g, '(choose it under --storage)'],

@@ -1,0 +1,86 @@
+// The simulator's questions about the lists, with a button for each answer.
+import { decisionOfButton } from './decisions';
+import { lastChanged } from './inputs';
+import type { ListAnswer, ListQuestion } from './job';
+import { decide, files, listQuestions, removeFile, tables } from './plan';
+
+/** With more remarks than these, the report would begin below the screen. */
+const REMARKS_SHOWN = 3;
+
+export function questionsAbout(...topics: ListQuestion['topic'][]): ListQuestion[] {
+  return listQuestions.value.filter(({ topic }) => topics.includes(topic));
+}
+
+function fileOf(answer: ListAnswer): File | undefined {
+  return files.value.find(({ name }) => name === answer.file);
+}
+
+function AnswerButton({ question, answer }: { question: ListQuestion; answer: ListAnswer }) {
+  const file = fileOf(answer);
+  return (
+    <button
+      type="button"
+      onClick={() => {
+        if (answer.removesFile && file !== undefined) removeFile(file);
+        else decide(decisionOfButton(question, answer, tables.value));
+      }}
+    >
+      {answer.label}
+    </button>
+  );
+}
+
+/** What tells last year's file from this year's. */
+function detailOf(answer: ListAnswer): string {
+  const file = answer.removesFile ? fileOf(answer) : undefined;
+  return file === undefined ? answer.detail : `Last changed ${lastChanged(file)}. ${answer.detail}`;
+}
+
+export function AnswerButtons({ question }: { question: ListQuestion }) {
+  const hasDetails = question.topic === 'overlap';
+  return (
+    <div class={hasDetails ? 'answers detailed' : 'answers'} role="group" aria-label={question.text}>
+      {question.answers.map((answer) => (
+        <div key={answer.value}>
+          <AnswerButton question={question} answer={answer} />
+          {hasDetails && <span>{detailOf(answer)}</span>}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** Asks only the first, because its answer may settle the others. */
+export function FirstQuestion({ questions }: { questions: ListQuestion[] }) {
+  const [question] = questions;
+  if (question === undefined) return null;
+  return (
+    <section key={question.text} class="notice question" aria-label="Question about the files">
+      <div role="alert">
+        <h2>{question.title}</h2>
+        <p>{question.text}</p>
+      </div>
+      <AnswerButtons question={question} />
+      {questions.length > 1 && <p class="hint">This is the first of {questions.length} open questions.</p>}
+    </section>
+  );
+}
+
+/** The verdict stands without an answer to these, so none of them may hide another. */
+export function Remarks() {
+  const remarks = questionsAbout('remark');
+  if (remarks.length === 0) return null;
+  return (
+    <details class="notice remarks" open={remarks.length <= REMARKS_SHOWN}>
+      <summary>Cautions that you can settle ({remarks.length})</summary>
+      {remarks.map((remark) => (
+        <div key={remark.text}>
+          <p>
+            <b>{remark.title}</b> {remark.text}
+          </p>
+          <AnswerButtons question={remark} />
+        </div>
+      ))}
+    </details>
+  );
+}
