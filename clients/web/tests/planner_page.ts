@@ -155,6 +155,12 @@ export class PlannerPage {
     return (await this.page.locator('#failure, .error').allTextContents()).join('\n');
   }
 
+  /** The answer about the loss of a host. */
+  async verdict(): Promise<string> {
+    await this.finished();
+    return this.page.locator('.summary li p').first().innerText();
+  }
+
   async report(): Promise<string> {
     await this.finished();
     const reports = await this.page.locator('.report').allInnerTexts();

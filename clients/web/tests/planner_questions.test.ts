@@ -97,6 +97,8 @@ void test('the page asks for a unit, and about a row that may be a total', () =>
     assert.equal(await planner.report(), '');
     await planner.answer('GB');
     assert.match(await planner.report(), /2 running VMs need 64 GiB/);
+    await planner.drop(writeInput('more-no-unit.csv', 'VM,RAM\nA,32\nB,32\n'));
+    assert.match(await planner.question(), /more-no-unit\.csv/);
     await planner.assign('no-unit.csv', 'RAM', 'Not used');
     assert.deepEqual(await givenAnswers(planner), ['no-unit.csv, RAM: Not used']);
 
@@ -122,7 +124,7 @@ void test('a host in doubt is asked about above the report, and the answer can b
   open(async (planner, lab) => {
     await planner.drop(vms, idleHost);
     assert.match(await planner.question(), /HV3[^]*It is up\s+It is down\s+It is not in the cluster/);
-    assert.match(await planner.report(), /Not checked/);
+    assert.match(await planner.verdict(), /^Not checked/);
     await assertNeverPositive(planner);
     await assertAccessible(planner.page);
 
@@ -138,7 +140,7 @@ void test('a host in doubt is asked about above the report, and the answer can b
     assert.match(await planner.report(), /today's 2 hosts[^]*Not N\+1/);
     await planner.page.getByRole('button', { name: /^Change HV3/ }).click();
     await planner.answer('It is up');
-    assert.doesNotMatch(await planner.report(), /Not N\+1|Not checked/);
+    assert.match(await planner.verdict(), /^N\+1/);
 
     await planner.drop(vms);
     assert.equal(await planner.question(), '');
@@ -153,7 +155,7 @@ void test('an unread figure is asked about above the report, and the entered mem
     await planner.page.getByLabel('Memory of a host').fill('256');
     await planner.click('Make the report');
     assert.match(await planner.question(), /Quantity/);
-    assert.match(await planner.report(), /Not checked/);
+    assert.match(await planner.verdict(), /^Not checked/);
     await assertNeverPositive(planner);
     await planner.answer(/./);
     assert.match(await planner.report(), /Buy 2 hosts/);
@@ -167,7 +169,7 @@ void test('a quoted note about a host, and hidden rows, have buttons beside the 
       writeInput('stale.csv', csv([...VMS, ['WEB01', 'HV3', 8]])),
       writeInput('notes.csv', notes),
     );
-    assert.doesNotMatch(await planner.report(), /Not N\+1/);
+    assert.match(await planner.verdict(), /^N\+1/);
     assert.match(await planner.page.locator('.remarks').innerText(), /waiting for parts/);
     await assertAccessible(planner.page);
     await planner.click('It is down');
@@ -179,17 +181,24 @@ void test('a quoted note about a host, and hidden rows, have buttons beside the 
     assert.match(await planner.report(), /3 running VMs[^]*Not N\+1/);
     await planner.click('Leave them out');
     assert.match(await planner.report(), /2 running VMs/);
-    assert.doesNotMatch(await planner.report(), /Not N\+1/);
+    assert.match(await planner.verdict(), /^N\+1/);
   }));
 
 /** The cluster A is N+1 beyond doubt, and is calculated first. */
 function inTwoClusters(name: string, ...rowsOfB: Rows): string {
-  const rows = [['VM', 'Host', 'RAM (GB)', 'Cluster'], ['A1', 'HA1', 8, 'A'], ['A2', 'HA2', 8, 'A']];
+  const rows = [
+    ['VM', 'Host', 'RAM (GB)', 'Cluster'],
+    ['A1', 'HA1', 8, 'A'],
+    ['A2', 'HA2', 8, 'A'],
+  ];
   return writeInput(name, csv([...rows, ...rowsOfB.map((row) => [...row, 'B'])]));
 }
 
 function hostsOfTwoClusters(name: string, ...namesOfB: string[]): string {
-  const rows = [...['HA1', 'HA2'].map((host) => [host, 128, 'A']), ...namesOfB.map((host) => [host, 128, 'B'])];
+  const rows = [
+    ...['HA1', 'HA2'].map((host) => [host, 128, 'A']),
+    ...namesOfB.map((host) => [host, 128, 'B']),
+  ];
   return writeInput(name, csv([['Host', 'RAM (GB)', 'Cluster'], ...rows]));
 }
 
@@ -207,7 +216,7 @@ void test('no cluster has a verdict before all are read, and the file keeps its 
     await planner.answer('Remove other-name.csv');
     assert.match(await planner.report(), /^2 clusters/);
     await planner.page.getByLabel('B (2 VMs, 2 hosts)').check();
-    assert.match(await planner.report(), /^B with today's 2 hosts/);
+    assert.match(await planner.report(), /^Cluster B with today's 2 hosts/);
     assert.match(await planner.file(current).innerText(), /4 VMs/);
   }));
 
@@ -220,7 +229,7 @@ void test('a question about a later cluster is asked, and its answer keeps the t
     assert.match(await planner.question(), /HV3/);
     await planner.page.getByLabel('B (2 VMs, 3 hosts)').check();
     await planner.answer('It is down');
-    assert.match(await planner.report(), /^B with today's[^]*Not N\+1/);
+    assert.match(await planner.report(), /^Cluster B with today's[^]*Not N\+1/);
   }));
 
 void test("the page asks for a host's memory only if there are VMs, and no host has any", () =>
@@ -309,7 +318,9 @@ void test('on a phone, a question is on the first screen and nothing scrolls sid
       assert.ok(box !== null && box.y + box.height <= PHONE.height, JSON.stringify(box));
       assert.ok(
         await planner.page.evaluate(() =>
-          [...document.querySelectorAll('html, .question')].every((part) => part.scrollWidth <= part.clientWidth),
+          [...document.querySelectorAll('html, .question')].every(
+            (part) => part.scrollWidth <= part.clientWidth,
+          ),
         ),
       );
     }

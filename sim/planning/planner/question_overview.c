@@ -243,10 +243,10 @@ static void collect_questions(struct overview *overview) {
   for (size_t i = 0; i < overview->count && overview->refusal.used == 0; i++) {
     struct question_cluster input;
     asked.estate.clusters = (struct given_names){1, {overview->reports[i].name}};
-    if (!question_cluster_import(&input, &asked) && input.has_question) {
-      text_add(&overview->refusal, text_get(&input.error));
+    if (!question_cluster_import(&input, &asked))
       keep_tables(overview, &input);
-    }
+    if (input.has_question)
+      text_add(&overview->refusal, text_get(&input.error));
     if (overview->questions.used > 0 && input.questions.used > 0)
       text_add(&overview->questions, ",");
     text_add(&overview->questions, text_get(&input.questions));

@@ -1,7 +1,7 @@
 // The form for hosts, growth, limits and storage.
 import { completed, type Field, FIELD_GROUPS, FIELDS } from './fields';
 import type { Option } from './job';
-import { failure, setOptions } from './plan';
+import { failure, formVersion, setOptions } from './plan';
 
 function Input({ field }: { field: Field }) {
   const { option, label, example, choices } = field;
@@ -53,12 +53,15 @@ function submit(event: SubmitEvent): void {
 }
 
 export function Form() {
+  const version = formVersion.value;
   return (
     <form
+      key={version}
       aria-label="Options"
       onSubmit={submit}
       onChange={(event) => {
-        event.currentTarget.requestSubmit();
+        // Chromium also reports a change when it removes a field that was being edited.
+        if (version === formVersion.peek()) event.currentTarget.requestSubmit();
       }}
     >
       {FIELD_GROUPS.map(({ title, open, fields }) => (

@@ -36,11 +36,16 @@ function detailOf(answer: ListAnswer): string {
   return file === undefined ? answer.detail : `Last changed ${lastChanged(file)}. ${answer.detail}`;
 }
 
-export function AnswerButtons({ question }: { question: ListQuestion }) {
+interface ButtonsProps {
+  question: ListQuestion;
+  answers?: ListAnswer[];
+}
+
+export function AnswerButtons({ question, answers = question.answers }: ButtonsProps) {
   const hasDetails = question.topic === 'overlap';
   return (
     <div class={hasDetails ? 'answers detailed' : 'answers'} role="group" aria-label={question.text}>
-      {question.answers.map((answer) => (
+      {answers.map((answer) => (
         <div key={answer.value}>
           <AnswerButton question={question} answer={answer} />
           {hasDetails && <span>{detailOf(answer)}</span>}

@@ -14,7 +14,6 @@ import {
   calculate,
   failure,
   files,
-  formVersion,
   isUnsettled,
   report,
   standing,
@@ -161,7 +160,7 @@ function Page() {
           {!isUnsettled.value && <Reading />}
           <Answers />
           <Clusters />
-          <Form key={formVersion.value} />
+          <Form />
           <About />
         </aside>
       )}

@@ -126,12 +126,14 @@ function startWorker(): void {
   ];
   const job: Omit<Job, 'files'> = {
     modules: [embedded('planner.wasm'), embedded('libcsv.wasm')],
-    options: [...decisions.value.map(({ option, value }): Option => [option, value]), ...entered],
+    options: [
+      ...decisions.value.map(({ option, subject, meaning }): Option => [option, `${subject}=${meaning}`]),
+      ...entered,
+    ],
     date: today(),
     entries:
-      [...decisions.value.map(({ description }) => description), ...entered.map(describeOption)].join(
-        '\n',
-      ) || 'None',
+      [...decisions.value.map(({ description }) => description), ...entered.map(describeOption)].join('\n') ||
+      'None',
   };
   const started = new Worker((address ??= workerAddress()));
   started.addEventListener('message', (event: MessageEvent<News>) => {

@@ -120,7 +120,7 @@ export function Answers() {
       <h2>Not in the files</h2>
       {decisions.value.map((decision) => (
         <GivenAnswer
-          key={decision.value}
+          key={`${decision.subject}=${decision.meaning}`}
           description={decision.description}
           change={() => {
             withdraw(decision);

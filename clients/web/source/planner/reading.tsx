@@ -94,12 +94,16 @@ function Lists({ table }: { table: Table }) {
   );
 }
 
+/** A whole file has its button in its heading. */
 function ErrorLine({ line }: { line: string }) {
   const question = questionsAbout('error').find(({ text }) => text === line);
+  const answers = question?.answers.filter(({ removesFile }) => !removesFile) ?? [];
   return (
     <>
       <p class="error">{inPageWords(line)}</p>
-      {question !== undefined && <AnswerButtons question={question} />}
+      {question !== undefined && answers.length > 0 && (
+        <AnswerButtons question={question} answers={answers} />
+      )}
     </>
   );
 }
