@@ -5,7 +5,6 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { FIELD_GROUPS } from '../source/planner/fields';
-import { inPageWords } from '../source/planner/wording';
 import { assertAccessible } from './appearance';
 import {
   assertSaysWhatToDo,
@@ -224,15 +223,11 @@ void test('the page asks for what the files lack', () =>
       ),
     );
 
-    await planner.choose(
-      writeInput('vms.csv', 'VM,Host,MemoryGB\nA,H1,8\nB,H9,8\n'),
-      writeInput('hosts.csv', 'Host,MemoryGB\nH1,64\n'),
-    );
-    assert.match(await planner.failure(), /'H9': this host is not in the host files; enter the memory/);
+    await planner.choose(writeInput('vms.csv', 'VM,Host,MemoryGB\nA,H1,8\nB,H9,8\n'));
     await page.getByLabel('Today’s hosts have this much').check();
     await page.getByLabel('Memory of a host').fill('32');
     await planner.click('Make the report');
-    assert.match(await planner.report(), /today's 2 hosts \(32 GiB where the files state no memory\)/);
+    assert.match(await planner.report(), /today's 2 hosts of 32 GiB each/);
     assert.doesNotMatch(await page.locator('#page').innerText(), /--[a-z]/);
   }));
 
@@ -258,7 +253,7 @@ void test('bad files get the messages of the command line, and names stay text',
       await planner.choose(name);
       assert.equal(
         `wsfcsim: whatif: ${await planner.failure()}\n`,
-        inPageWords(whatif(name, '--all').stderr),
+        whatif(name, '--all').stderr.replace(/; --table .* leaves it out$/m, ''),
       );
     }
     const markup = '<img src=x onerror=a()>';

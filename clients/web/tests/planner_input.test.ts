@@ -67,20 +67,19 @@ void test("last year's list, this year's lists, volumes and a PDF lead to the ri
     await assertAccessible(planner.page);
     await planner.click(`Remove ${pdf}`);
     assert.equal(await planner.report(), '');
-    await planner.click(`Remove ${old}`);
+    await planner.answer(`Remove ${old}`);
     await assertOnlyNotNPlusOne(planner);
   }));
 
-void test('two files that disagree give no verdict, and the error stands beside both', () =>
+void test('two files that disagree give no verdict, and the page asks which is right', () =>
   open(async (planner) => {
     await planner.drop(old);
     await planner.finished();
     await planner.drop(hosts, vms);
     assert.equal(await planner.report(), '');
-    for (const name of [old, vms])
-      assert.match(await planner.file(name).locator('.error').innerText(), /'48'.*disagree about.*SQL01/);
+    assert.match(await planner.question(), /'48'.*disagree about SQL01[^]*Remove VMs\.csv/);
     assert.ok(await planner.page.getByRole('button', { name: 'Save the report' }).isDisabled());
-    await planner.click(`Remove ${old}`);
+    await planner.answer(`Remove ${old}`);
     await assertOnlyNotNPlusOne(planner);
   }));
 
@@ -94,8 +93,8 @@ void test('files that disagree about one of several clusters give no verdict', (
       writeInput('all-hosts.csv', inClusters(HOSTS, 'T1,64,Lab\nT2,64,Lab\n')),
     );
     assert.equal(await planner.report(), '');
-    assert.match(await planner.file('later.csv').locator('.error').innerText(), /disagree about SQL01/);
-    await planner.click('Remove earlier.csv');
+    assert.match(await planner.question(), /disagree about SQL01/);
+    await planner.answer('Remove earlier.csv');
     assert.match(await planner.report(), /^2 clusters[^]*Not N\+1: losing HV1/);
   }));
 
@@ -106,8 +105,8 @@ void test('a file replaces one of its name only if it is not older, and says so'
     utimesSync(join(folder, earlier), 1e9, 1e9);
     await planner.drop(hosts, vms);
     await planner.drop(earlier);
-    assert.match(await planner.failure(), /VMs \(2\)\.csv.*disagree/);
-    await planner.click('Remove VMs (2).csv');
+    assert.match(await planner.question(), /VMs \(2\)\.csv.*disagree/);
+    await planner.answer('Remove VMs (2).csv');
     await planner.drop(vms);
     await assertOnlyNotNPlusOne(planner);
     assert.match(await planner.file(vms).innerText(), /replaces the earlier file/);
@@ -201,10 +200,10 @@ void test('every column and sheet can be reassigned or left out, until its file 
     const book = writeWorkbook("Kim's book.xlsx", { Old: machines(48), New: machines(72), Hosts: HOSTS });
     await planner.choose(book);
     await assertAccessible(page);
-    await planner.click('Leave out the sheet Old');
+    await planner.answer(/^Leave out the sheet .*Old/);
     await assertOnlyNotNPlusOne(planner);
     await planner.assign(book, 'The rows are', 'VMs');
-    assert.match(await planner.failure(), /disagree/);
+    assert.match(await planner.question(), /disagree/);
   }));
 
 void test('a click on "Save the report" right after typing saves the new report', () =>
