@@ -155,10 +155,10 @@ export class PlannerPage {
     return (await this.page.locator('#failure, .error').allTextContents()).join('\n');
   }
 
-  /** The answer about the loss of a host. */
+  /** The summary's row about the loss of a host: its mark, the question and the answer, a line each. */
   async verdict(): Promise<string> {
     await this.finished();
-    return this.page.locator('.summary li p').first().innerText();
+    return this.page.locator('.summary li').first().innerText();
   }
 
   async report(): Promise<string> {

@@ -140,13 +140,21 @@ void test('a host in doubt is asked about above the report, and the answer can b
     assert.match(await planner.report(), /today's 2 hosts[^]*Not N\+1/);
     await planner.page.getByRole('button', { name: /^Change HV3/ }).click();
     await planner.answer('It is up');
-    assert.match(await planner.verdict(), /^N\+1/);
+    assert.match(await planner.verdict(), /^(OK|Caution)\n[^]*\nN\+1/);
 
     await planner.drop(vms);
     assert.equal(await planner.question(), '');
     await planner.drop(idleHost);
     assert.match(await planner.question(), /HV3/);
     assert.deepEqual(await givenAnswers(planner), []);
+  }));
+
+void test('a host that is both in doubt and quoted is asked about once, with its note', () =>
+  open(async (planner) => {
+    const notes = 'Host,RAM (GB),Notes\nHV1,128,\nHV2,128,\nHV3,128,support case open\n';
+    await planner.drop(vms, writeInput('idle-with-note.csv', notes));
+    assert.match(await planner.question(), /support case open/);
+    assert.equal(await planner.page.getByRole('button', { name: 'It is down' }).count(), 1);
   }));
 
 void test('an unread figure is asked about above the report, and the entered memory stays', () =>
@@ -169,7 +177,7 @@ void test('a quoted note about a host, and hidden rows, have buttons beside the 
       writeInput('stale.csv', csv([...VMS, ['WEB01', 'HV3', 8]])),
       writeInput('notes.csv', notes),
     );
-    assert.match(await planner.verdict(), /^N\+1/);
+    assert.match(await planner.verdict(), /^(OK|Caution)\n[^]*\nN\+1/);
     assert.match(await planner.page.locator('.remarks').innerText(), /waiting for parts/);
     await assertAccessible(planner.page);
     await planner.click('It is down');
@@ -181,7 +189,7 @@ void test('a quoted note about a host, and hidden rows, have buttons beside the 
     assert.match(await planner.report(), /3 running VMs[^]*Not N\+1/);
     await planner.click('Leave them out');
     assert.match(await planner.report(), /2 running VMs/);
-    assert.match(await planner.verdict(), /^N\+1/);
+    assert.match(await planner.verdict(), /^(OK|Caution)\n[^]*\nN\+1/);
   }));
 
 /** The cluster A is N+1 beyond doubt, and is calculated first. */

@@ -11,6 +11,11 @@ export function questionsAbout(...topics: ListQuestion['topic'][]): ListQuestion
   return listQuestions.value.filter(({ topic }) => topics.includes(topic));
 }
 
+/** A host can be in doubt, and have a quoted note too. It is asked about once, with both reasons. */
+function askTheSame(one: ListQuestion, other: ListQuestion): boolean {
+  return one.answers[0]?.value === other.answers[0]?.value;
+}
+
 function fileOf(answer: ListAnswer): File | undefined {
   return files.value.find(({ name }) => name === answer.file);
 }
@@ -59,11 +64,14 @@ export function AnswerButtons({ question, answers = question.answers }: ButtonsP
 export function FirstQuestion({ questions }: { questions: ListQuestion[] }) {
   const [question] = questions;
   if (question === undefined) return null;
+  const reasons = [question, ...questionsAbout('remark').filter((remark) => askTheSame(remark, question))];
   return (
     <section key={question.text} class="notice question" aria-label="Question about the files">
       <div role="alert">
         <h2>{question.title}</h2>
-        <p>{question.text}</p>
+        {reasons.map(({ text }) => (
+          <p key={text}>{text}.</p>
+        ))}
       </div>
       <AnswerButtons question={question} />
       {questions.length > 1 && <p class="hint">This is the first of {questions.length} open questions.</p>}
@@ -73,7 +81,10 @@ export function FirstQuestion({ questions }: { questions: ListQuestion[] }) {
 
 /** The verdict stands without an answer to these, so none of them may hide another. */
 export function Remarks() {
-  const remarks = questionsAbout('remark');
+  const doubts = questionsAbout('host');
+  const remarks = questionsAbout('remark').filter(
+    (remark) => !doubts.some((doubt) => askTheSame(remark, doubt)),
+  );
   if (remarks.length === 0) return null;
   return (
     <details class="notice remarks" open={remarks.length <= REMARKS_SHOWN}>
@@ -81,7 +92,7 @@ export function Remarks() {
       {remarks.map((remark) => (
         <div key={remark.text}>
           <p>
-            <b>{remark.title}</b> {remark.text}
+            <b>{remark.title}</b> {remark.text}.
           </p>
           <AnswerButtons question={remark} />
         </div>
