@@ -34,8 +34,8 @@ struct question_cluster {
   struct text failed_lines;    /* of the scenario; see set_up_report.record */
   struct string_list clusters; /* see struct estate */
   bool has_more_clusters, name_is_repeated;
-  struct text tables, questions; /* see struct estate */
   bool has_question;             /* the error is a question about the lists */
+  struct text tables, questions; /* see struct estate */
   struct text error;
   struct text not_working; /* with --all: why the inventory's own hosts cannot be used, if no new
                               ones are given */
