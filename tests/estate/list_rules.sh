@@ -97,6 +97,10 @@ for hosts in hosts-note.csv hosts-other-note.csv plain.csv --host-memory=128GiB;
   asks 1 '^The cluster: 2 hosts and 2 running VMs' vms.csv "$hosts" --row hv3.corp.example=nothing
   asks 0 '^N\+1: [^:]*Caution: the files allow only memory' vms.csv "$hosts" --row HV3=up
 done
+# The memory of a host that takes no VMs is not drawn as free.
+asks 1 '' vms.csv plain.csv --row HV3=down --out down
+expect 0 '>down</text>' cat down/report.html
+expect 1 '' grep '124 GiB free' down/report.html
 asks 3 '^Not checked: BACKUP01 runs no clustered VM' two-vms.csv all-servers.csv
 named='^N\+1.*Caution: HV3 is counted as part of the cluster, but no running VM shows that'
 table stated.csv Host,MemoryGB,State HV1,128,Up HV2,128,Up HV3,128,Up

@@ -74,7 +74,7 @@ export function FirstQuestion({ questions }: { questions: ListQuestion[] }) {
         ))}
       </div>
       <AnswerButtons question={question} />
-      {questions.length > 1 && <p class="hint">This is the first of {questions.length} open questions.</p>}
+      {questions.length > 1 && <p class="hint">More questions may follow.</p>}
     </section>
   );
 }

@@ -25,6 +25,10 @@ static void chart_host(const struct cluster *before, const struct cluster *after
     return;
   }
   chart_bar(charts, row, used_before, 0, chart_gib(was < is ? was : is));
+  if (!capacity_takes_vms(before, node)) { /* its memory is of no use to the others' VMs */
+    chart_label(charts, row, node_set_has(capacity_down_nodes(before), node) ? "down" : "paused");
+    return;
+  }
   if (is > was)
     chart_bar(charts, row, taken_over, chart_gib(was), chart_gib(is));
   chart_bar(charts, row, still_free, chart_gib(is), chart_gib(memory));
