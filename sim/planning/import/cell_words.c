@@ -23,7 +23,7 @@ bool cell_word_find(enum word_kind kind, const char *text, uint64_t *value) {
   if (kind == WORD_STATE && length >= sizeof critical &&
       strcmp(word.letters + length - (sizeof critical - 1), critical) == 0)
     length -= sizeof critical - 1;
-  memcpy(spaced + 1, word.letters, length);
+  memcpy(spaced + 1, word.letters, length + 1);
   memcpy(spaced + 1 + length, " ", sizeof " ");
   for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
     if (rows[i].kind == kind && strstr(rows[i].words, spaced) != NULL) {
