@@ -56,6 +56,9 @@ says 0 'HV9 is counted as part of the cluster' vms.csv hosts.csv planned.csv --t
 table figures.csv Host,MemoryGB,Cluster HV1,128,CL1 HV2,128,CL1 HV3,128,CL1 CL1,384,CL1
 says 3 '^Not checked: CL1 runs no clustered VM' vms.csv figures.csv
 says 1 "$lacks_memory" vms-hostname.csv hosts.csv
+table models.csv Host,Server,MemoryGB 'HV1,Dell R650,128' 'HV2,Dell R650,128' 'HV3,Dell R750,128'
+says 2 'if its rows are hosts, use --table models.csv=hosts' vms.csv models.csv
+says 1 "$lacks_memory" vms.csv models.csv --table models.csv=hosts
 table partners.csv Host,MemoryGB,Partner,Source HV1,128,HV2,HV1 HV2,128,HV3,HV1 HV3,128,HV1,HV1
 says 1 "$lacks_memory" vms.csv partners.csv
 
@@ -65,6 +68,14 @@ says 2 'only servers.csv has DB02' vms.csv servers.csv hosts.csv
 says 1 'servers.csv: 1 VM from' vms.csv servers.csv hosts.csv --table servers.csv=add
 table mixed.csv Server,State,MemoryGB,On HV1,Up,128, HV2,Up,128, HV3,Up,128, A,Up,80,HV1 B,Up,8,HV1
 says 3 "^Not checked: A and B run no clustered VM.*the column 'On' \(A: 'HV1' and B: 'HV1'\)" vms.csv mixed.csv
+table mixed.csv Server,State,MemoryGB HV1,Up,128 HV2,Up,128 HV3,Up,128 SQL01,Up,72
+says 1 "$lacks_memory.*Caution: SQL01 runs no clustered VM" vms.csv mixed.csv
+table cmdb.csv Server,State,MemoryGB,Type HV1,Up,128,Physical HV2,Up,128,Physical HV3,Up,128,Physical DB02,Up,128,Virtual
+says 3 '^Not checked: DB02 runs no clustered VM' vms.csv cmdb.csv
+table guests.csv Hostname,VMHost,State,MemoryGB DB02,HV1,Running,128
+says 2 'only guests.csv has DB02' vms.csv guests.csv hosts.csv
+table linux.csv Server,State,MemoryGB,CPU HV-DB,Running,80,4 HV-WEB,Running,24,4
+says 2 'linux.csv: the rows could be VMs, hosts or other servers' vms.csv linux.csv hosts.csv
 table located.csv Server,State,MemoryGB,Location DB02,Running,80,HV2
 table unplaced.csv VM,MemoryGB A,100 B,100 C,40
 for machines in vms.csv unplaced.csv; do
