@@ -29,6 +29,8 @@ set(cases
   "sim/planning/tables/knowing.c@#include \"sim/requests/world.h\"@sim/planning/tables may not include \"sim/requests/world.h\""
   "sim/planning/tables/other_parser.c@#include <csv.h>@<csv.h> has one door"
   "tools/command/testing.c@#include \"tests/support/test.h\"@tools/command may not include \"tests/support/test.h\""
+  "tools/command/sandbox/asking.c@#include \"tools/command/remote/keeper.h\"@tools/command/sandbox may not include \"tools/command/remote/keeper.h\""
+  "tools/command/lab/starting.c@#include \"tools/command/shell/shell.h\"@tools/command/lab may not include \"tools/command/shell/shell.h\""
   "model/util.c@int nothing@a drawer, not a name of the field"
   "model/round.h@#include \"model/round_two.h\"@include each other in a circle")
 

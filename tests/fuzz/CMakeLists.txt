@@ -18,6 +18,6 @@ target_sources(browser_fuzz PRIVATE ${browser_sources})
 target_link_libraries(browser_fuzz PRIVATE wsfcsim-labs wsfcsim-dashboard)
 target_sources(dll_host_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/sim/testing/resource_host/log_inserts.c)
 target_sources(cmd_line_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/tools/command/remote/cmd_syntax.c
-  ${PROJECT_SOURCE_DIR}/tools/command/remote/pwsh_arguments.c)
+  ${PROJECT_SOURCE_DIR}/tools/command/common/pwsh_arguments.c)
 target_sources(powershell_fuzz PRIVATE ${PROJECT_SOURCE_DIR}/tests/console/language_host.c)
 target_link_libraries(script_facts_fuzz PRIVATE wsfcsim-rehearsal)

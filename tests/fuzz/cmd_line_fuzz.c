@@ -1,7 +1,7 @@
 /* Arbitrary bytes as a command line of `wsfcsim remote`. They are also quoted as one argument,
  * which must come back unchanged. */
+#include "tools/command/common/pwsh_arguments.h"
 #include "tools/command/remote/cmd_syntax.h"
-#include "tools/command/remote/pwsh_arguments.h"
 #include <stdint.h>
 #include <stdlib.h>
 #include <string.h>

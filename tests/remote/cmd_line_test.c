@@ -1,6 +1,6 @@
 /* How a command line is read: by cmd.exe, by a program, and by PowerShell. */
+#include "tools/command/common/pwsh_arguments.h"
 #include "tools/command/remote/cmd_syntax.h"
-#include "tools/command/remote/pwsh_arguments.h"
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>

@@ -1,4 +1,4 @@
-set(line_sources ${PROJECT_SOURCE_DIR}/tools/command/remote/cmd_syntax.c ${PROJECT_SOURCE_DIR}/tools/command/remote/pwsh_arguments.c)
+set(line_sources ${PROJECT_SOURCE_DIR}/tools/command/remote/cmd_syntax.c ${PROJECT_SOURCE_DIR}/tools/command/common/pwsh_arguments.c)
 add_executable(cmd_line_test remote/cmd_line_test.c ${line_sources})
 target_link_libraries(cmd_line_test PRIVATE wsfcsim-scenario PkgConfig::CRITERION)
 add_test(NAME cmd_line_test COMMAND cmd_line_test)

@@ -26,7 +26,6 @@ set(scenario "${real_cluster},sim/scenario")
 set(console "sim/training/console/language,sim/training/console")
 set(estate "sim/planning/import,sim/planning/import/inventory")
 set(whatif "sim/planning/whatif,sim/planning/whatif/questions")
-set(program "tools/command/common,tools/command/bench,tools/command/help,tools/command/lab,tools/command/rehearse,tools/command/remote,tools/command/run,tools/command/sandbox,tools/command/serve,tools/command/shell,tools/command/verify,tools/command/whatif,tools/command")
 
 # folder @ project folders it may include @ headers of the outside, as regular expressions; a row
 # holds for the folders below it that have none of their own
@@ -91,8 +90,18 @@ set(rows
   "sim/testing/resutils@${model},${clusapi},sim/testing/resutils@${libc}"
   "sim/testing/resource_host@${model},${clusapi},sim/text,sim/testing/protocol,sim/testing/library,sim/testing/resutils,sim/testing/resource_host@${libc}@(uv|dlfcn|fcntl|io|unistd)\\.h"
   "sim/testing/windows_shim@${clusapi},sim/testing/windows_shim@${libc}@(strings|wchar|wctype|poll|pthread|unistd|dlfcn|termios|sys/eventfd)\\.h@(string|iomanip|iostream|sstream)"
-  "tools/command@${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/training/labs,${console},sim/planning/calibrate,sim/training/dashboard,${estate},sim/testing/explore,sim/testing/protocol,sim/testing/story,sim/testing/server,sim/testing/http,sim/testing/winrm,sim/testing/verify,${whatif},sim/planning/planner,sim/testing/rehearsal,${program}@${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent|fnmatch|mntent|sched|sys/mount|sys/statvfs|sys/types|sys/xattr)\\.h"
-  "tools/page_grader@sim/text,sim/requests,sim/browser,sim/browser/wasm,sim/browser/planner,tools/command/lab@${libc}"
+  "tools/page_grader@sim/text,sim/requests,sim/browser,sim/browser/wasm,sim/browser/planner,tools/command/lab@${libc}")
+
+# A folder of the program may include those before it in this list, and the table of subcommands in
+# tools/command itself.
+set(below_program "${model},sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/training/labs,${console},sim/planning/calibrate,sim/training/dashboard,${estate},sim/testing/explore,sim/testing/protocol,sim/testing/story,sim/testing/server,sim/testing/http,sim/testing/winrm,sim/testing/verify,${whatif},sim/planning/planner,sim/testing/rehearsal")
+set(outside_program "${libc}@uv\\.h@(ctype|getopt|histedit|locale|setjmp|poll|unistd|wchar|fcntl|io|share|sqlite3|semaphore|linux/futex|sys/mman|sys/syscall|sys/uio|sys/resource|sys/stat|sys/prctl|sys/wait|sys/socket|sys/un|ftw|dirent|fnmatch|mntent|sched|sys/mount|sys/statvfs|sys/types|sys/xattr)\\.h")
+set(program "tools/command")
+foreach(name common sandbox whatif lab shell help run serve remote verify rehearse bench)
+  string(APPEND program ",tools/command/${name}")
+  list(APPEND rows "tools/command/${name}@${below_program},${program}@${outside_program}")
+endforeach()
+list(APPEND rows "tools/command@${below_program},${program}@${outside_program}"
   "tests@${model},sim/browser,sim/engine,sim/store,sim/pace,sim/requests,${clusapi},sim/backends,${scenario},sim/training/labs,${console},sim/planning/tables,sim/planning/calibrate,sim/training/dashboard,${estate},sim/testing/explore,sim/testing/protocol,sim/testing/story,sim/testing/server,sim/testing/http,sim/testing/winrm,${whatif},sim/planning/planner,sim/testing/rehearsal,sim/testing/resutils,sim/testing/resource_host,sim/testing/windows_shim,${program},tests@.*")
 
 # A header of the outside that only these files may include.
@@ -107,7 +116,7 @@ set(door_histedit.h "tools/command/shell/line_editor\\.c")
 set(door_iconv.h "sim/text/code_page\\.c")
 set(door_jansson.h "sim/(planning/(import/planner_json|tables/inventory_file)|testing/(http/http_request|server/journal_replay))\\.c")
 set(door_poll.h "(sim/testing/winrm/winrm_listener|tools/command/remote/(host_process|keeper)|tools/command/rehearse/rehearsed_process|tools/command/shell/line_editor|sim/testing/protocol/remote_socket|sim/testing/windows_shim/system_(threads|console))\\.c")
-set(door_unistd.h "(tools/command/((remote|sandbox)/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|rehearsal_jobs|faketime_bypass)|serve/host_folders)|tools/command/shell/line_editor|sim/testing/library/notify_events|sim/store/store_hold|sim/testing/resource_host/server_pipe|sim/testing/protocol/remote_socket|sim/testing/windows_shim/system_(threads|console))\\.c")
+set(door_unistd.h "(tools/command/((remote|sandbox)/[a-z_]+|rehearse/(rehearsed_process|rehearsal_worker|rehearsal_jobs|faketime_bypass)|common/host_folders)|tools/command/shell/line_editor|sim/testing/library/notify_events|sim/store/store_hold|sim/testing/resource_host/server_pipe|sim/testing/protocol/remote_socket|sim/testing/windows_shim/system_(threads|console))\\.c")
 set(door_sys/eventfd.h "(sim/testing/library/notify_events|sim/testing/windows_shim/system_(threads|console))\\.c")
 set(door_sys/mman.h "(sim/engine/sparse_memory|tools/command/rehearse/rehearsal_fast_run)\\.c")
 set(door_sys/event.h "sim/testing/library/notify_events\\.c")
@@ -118,8 +127,8 @@ set(door_csv.h "sim/planning/tables/sheet\\.c")
 set(door_zip.h "sim/planning/tables/xlsx/zip_library\\.h")
 set(door_expat.h "sim/(planning/tables/xlsx/xml_package|testing/winrm/wsman_request)\\.c")
 set(door_gnutls/x509.h "sim/testing/winrm/tls_library\\.h")
-set(door_dirent.h "(sim/store/store_names|tools/command/sandbox/(kept_changes|overlay_root)|tools/command/serve/host_folders)\\.c")
-set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|(remote|sandbox)/[a-z_]+|rehearse/rehearsal_jobs|serve/host_folders)|sim/testing/resource_host/server_pipe|sim/store/store_hold)\\.c")
+set(door_dirent.h "(sim/store/store_names|tools/command/sandbox/(kept_changes|overlay_root)|tools/command/common/host_folders)\\.c")
+set(door_fcntl.h "(tools/command/(common/(file_lock|standard_streams)|(remote|sandbox)/[a-z_]+|rehearse/rehearsal_jobs|common/host_folders)|sim/testing/resource_host/server_pipe|sim/store/store_hold)\\.c")
 set(door_sqlite3.h "(sim/store/store_state\\.h|sim/planning/whatif/results_database\\.c|tools/command/(bench/bench_store|sandbox/file_set)\\.c)")
 
 set(folders ${rows})

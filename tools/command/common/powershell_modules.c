@@ -1,6 +1,6 @@
 #include "tools/command/common/powershell_modules.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/common/program_files.h"
-#include "tools/command/remote/host_session.h"
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 #include "tools/command/common/prompt_session.h"
 #include "sim/text/characters.h"
 #include "tools/command/common/folder_listing.h"
-#include "tools/command/remote/pwsh_arguments.h"
+#include "tools/command/common/pwsh_arguments.h"
 #include <string.h>
 #include <uv.h>
 

@@ -3,7 +3,7 @@
 /* On Linux, removes what a run's killed processes leave in the temporary folder: the pipes and
  * sockets of .NET, and the modules' own files among the hosts' drives. What the command wrote
  * stays. */
-#include "tools/command/serve/host_folders.h"
+#include "tools/command/common/host_folders.h"
 
 /* Asks each PowerShell to put a link to its drives into hosts->parent, which no sandbox can write.
  * The link is named process-ID (clients/powershell/source/Files/HostFolders.cs). */

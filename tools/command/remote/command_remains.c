@@ -2,7 +2,7 @@
 
 #ifdef __linux__
 #include "tools/command/common/folder_listing.h"
-#include "tools/command/remote/host_session.h"
+#include "tools/command/common/host_session.h"
 #include <ftw.h>
 #include <signal.h>
 #include <stdio.h>

@@ -4,8 +4,8 @@
 #include "model/state/object_name.h"
 #include "sim/testing/protocol/remote_lines.h"
 #include "sim/text/file_identity.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/remote/cmd_syntax.h"
-#include "tools/command/remote/host_session.h"
 #include "tools/command/subcommands.h"
 #include <errno.h>
 #include <fcntl.h>

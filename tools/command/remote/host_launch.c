@@ -1,14 +1,14 @@
 #include "tools/command/remote/host_launch.h"
 
 #ifdef __linux__
+#include "tools/command/common/host_session.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
 #include "tools/command/common/stand_in_file.h"
 #include "tools/command/common/wsl_guard.h"
-#include "tools/command/remote/bubblewrap.h"
-#include "tools/command/remote/host_session.h"
-#include "tools/command/remote/pwsh_installation.h"
+#include "tools/command/sandbox/bubblewrap.h"
 #include "tools/command/sandbox/confinement.h"
+#include "tools/command/sandbox/pwsh_installation.h"
 #include "tools/command/subcommands.h"
 #include <stdarg.h>
 #include <stdio.h>

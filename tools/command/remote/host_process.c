@@ -3,7 +3,7 @@
 #ifdef __linux__
 #include "sim/pace/pace.h"
 #include "tools/command/common/folder_listing.h"
-#include "tools/command/remote/host_session.h"
+#include "tools/command/common/host_session.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>

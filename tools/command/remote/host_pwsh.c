@@ -1,9 +1,9 @@
 #include "tools/command/remote/host_pwsh.h"
 
 #ifdef __linux__
+#include "tools/command/common/host_session.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/remote/descriptor_message.h"
-#include "tools/command/remote/host_session.h"
 #include "tools/command/subcommands.h"
 #include <errno.h>
 #include <fcntl.h>

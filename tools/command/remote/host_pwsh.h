@@ -2,7 +2,7 @@
 #define TOOLS_COMMAND_REMOTE_HOST_PWSH_H
 /* Runs PowerShell with the modules on a simulated host: as a new process, or in one that is kept.
  */
-#include "tools/command/remote/pwsh_arguments.h"
+#include "tools/command/common/pwsh_arguments.h"
 
 /* What a program on a host inherits. */
 struct host_console {

@@ -4,11 +4,11 @@
 #include "sim/testing/protocol/remote_lines.h"
 #include "sim/text/characters.h"
 #include "sim/text/file_identity.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/common/state_folder.h"
 #include "tools/command/remote/command_remains.h"
 #include "tools/command/remote/descriptor_message.h"
 #include "tools/command/remote/host_cmd.h"
-#include "tools/command/remote/host_session.h"
 #include "tools/command/subcommands.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -102,7 +102,8 @@ static long run_request(const struct string_list *request, const int *descriptor
 
 /* Ending this process ends the sandbox, so that is the answer to whatever cannot be cleaned up. */
 static int serve_requests(void) {
-  (void)prctl(PR_SET_DUMPABLE, 0); /* or a script could take the channel from this process */
+  /* Not dumpable, so that a script cannot take this process's channel. */
+  (void)prctl(PR_SET_DUMPABLE, 0);
   (void)fcntl(SESSION_CHANNEL_DESCRIPTOR, F_SETFD, FD_CLOEXEC);
   host_pwsh_keep();
   command_remains_begin(session_variable(SESSION_CONFINED_VARIABLE)[0] != '\0');
@@ -154,7 +155,7 @@ static bool is_file(const char *path) {
   return file_identify(path).type == FILE_IS_REGULAR;
 }
 
-/* A bare argument that names a file has always been run as with -File here. */
+/* A bare argument that names a file is run as with -File. */
 int host_shell_powershell_main(int count, char **arguments) {
   const struct pwsh_dialect dialect = {true, session_locate, is_file};
   struct string_list given = {0};

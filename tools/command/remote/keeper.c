@@ -2,9 +2,9 @@
 
 #ifdef __linux__
 #include "tools/command/common/file_lock.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/remote/descriptor_message.h"
 #include "tools/command/remote/host_process.h"
-#include "tools/command/remote/host_session.h"
 #include "tools/command/subcommands.h"
 #include <inttypes.h>
 #include <poll.h>

@@ -1,7 +1,7 @@
 #include "tools/command/remote/remote_programs.h"
 #include "sim/testing/protocol/remote_connection.h"
 #include "sim/testing/protocol/remote_lines.h"
-#include "tools/command/remote/host_session.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/remote/host_shell.h"
 #include "tools/command/remote/keeper.h"
 #include "tools/command/sandbox/sandbox_init.h"

@@ -4,8 +4,8 @@
 #ifdef __linux__
 #include "sim/testing/protocol/remote_socket.h"
 #include "tools/command/common/file_lock.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/remote/host_process.h"
-#include "tools/command/remote/host_session.h"
 #include "tools/command/remote/keeper.h"
 #include "tools/command/sandbox/confinement.h"
 #include <errno.h>

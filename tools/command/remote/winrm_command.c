@@ -28,9 +28,9 @@ static const struct command_option winrm_option_table[] = {
 #if defined WSFCSIM_WINRM && defined __linux__
 #include "sim/testing/protocol/remote_host.h"
 #include "sim/testing/winrm/winrm_listener.h"
-#include "tools/command/remote/bubblewrap.h"
-#include "tools/command/remote/host_session.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/remote/winrm_files.h"
+#include "tools/command/sandbox/bubblewrap.h"
 #include "tools/command/serve/serve_address.h"
 #include "tools/command/serve/serve_loop.h"
 #include <stdio.h>

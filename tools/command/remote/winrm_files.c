@@ -3,8 +3,8 @@
 #ifdef WSFCSIM_WINRM
 #include "sim/testing/protocol/remote_host.h"
 #include "sim/text/json_writer.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/common/temporary_folder.h"
-#include "tools/command/remote/host_session.h"
 #include "tools/command/serve/ready_file.h"
 #include "tools/command/serve/serve_address.h"
 #include "tools/command/subcommands.h"

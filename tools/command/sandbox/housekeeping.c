@@ -4,7 +4,7 @@
 #include "sim/text/characters.h"
 #include "sim/text/file_identity.h"
 #include "tools/command/common/folder_listing.h"
-#include "tools/command/remote/host_session.h"
+#include "tools/command/common/host_session.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>

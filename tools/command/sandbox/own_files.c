@@ -1,8 +1,8 @@
 #include "tools/command/sandbox/own_files.h"
 
 #ifdef __linux__
+#include "tools/command/common/host_session.h"
 #include "tools/command/common/state_folder.h"
-#include "tools/command/remote/host_session.h"
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>

@@ -6,9 +6,9 @@
 #include "sim/pace/pace.h"
 #include "sim/testing/protocol/remote_host.h"
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/common/host_session.h"
+#include "tools/command/common/pwsh_arguments.h"
 #include "tools/command/common/terminal_text.h"
-#include "tools/command/remote/host_session.h"
-#include "tools/command/remote/pwsh_arguments.h"
 #include "tools/command/sandbox/sandbox_init.h"
 #include <signal.h>
 #include <stdlib.h>

@@ -1,5 +1,5 @@
 #include "tools/command/sandbox/script_sandbox.h"
-#include "tools/command/remote/bubblewrap.h"
+#include "tools/command/sandbox/bubblewrap.h"
 #include "tools/command/sandbox/confinement.h"
 #include <assert.h>
 
@@ -7,14 +7,14 @@
 #include "sim/scenario/gap_summary.h"
 #include "sim/testing/protocol/remote_socket.h"
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/common/host_folders.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/common/powershell_modules.h"
 #include "tools/command/common/program_files.h"
-#include "tools/command/remote/host_session.h"
-#include "tools/command/remote/pwsh_installation.h"
 #include "tools/command/sandbox/file_set.h"
 #include "tools/command/sandbox/kept_changes.h"
 #include "tools/command/sandbox/overlay_root.h"
-#include "tools/command/serve/host_folders.h"
+#include "tools/command/sandbox/pwsh_installation.h"
 #include "tools/command/subcommands.h"
 #include <errno.h>
 #include <stdlib.h>

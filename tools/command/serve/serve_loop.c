@@ -4,7 +4,7 @@
 #include "sim/text/file_identity.h"
 #include "tools/command/common/folder_listing.h"
 #include "tools/command/common/wsl_guard.h"
-#include "tools/command/remote/bubblewrap.h"
+#include "tools/command/sandbox/bubblewrap.h"
 #include "tools/command/sandbox/sandbox_init.h"
 #include "tools/command/subcommands.h"
 #include <signal.h>

@@ -1,4 +1,4 @@
-#include "tools/command/remote/host_session.h"
+#include "tools/command/common/host_session.h"
 #include "model/state/object_name.h"
 #include "sim/text/file_identity.h"
 #include "tools/command/common/folder_listing.h"

@@ -1,4 +1,4 @@
-#include "tools/command/remote/pwsh_arguments.h"
+#include "tools/command/common/pwsh_arguments.h"
 #include <string.h>
 
 enum role {

@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_REMOTE_BUBBLEWRAP_H
-#define TOOLS_COMMAND_REMOTE_BUBBLEWRAP_H
+#ifndef TOOLS_COMMAND_SANDBOX_BUBBLEWRAP_H
+#define TOOLS_COMMAND_SANDBOX_BUBBLEWRAP_H
 /* The arguments of bwrap that the sandboxes of `remote`, `rehearse` and `powershell` share. */
 #include "sim/text/string_list.h"
 

@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_REMOTE_PWSH_INSTALLATION_H
-#define TOOLS_COMMAND_REMOTE_PWSH_INSTALLATION_H
+#ifndef TOOLS_COMMAND_SANDBOX_PWSH_INSTALLATION_H
+#define TOOLS_COMMAND_SANDBOX_PWSH_INSTALLATION_H
 /* The files that PowerShell and the modules need, which a sandbox must therefore show. pwsh may be
  * a wrapper, a tool of .NET or a package of conda, so it is asked once, and its answer is kept in
  * the user's cache until pwsh or the modules change. That run also compiles the modules of a

@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_REMOTE_PWSH_ARGUMENTS_H
-#define TOOLS_COMMAND_REMOTE_PWSH_ARGUMENTS_H
+#ifndef TOOLS_COMMAND_COMMON_PWSH_ARGUMENTS_H
+#define TOOLS_COMMAND_COMMON_PWSH_ARGUMENTS_H
 /* Reads the arguments of pwsh, and translates those of powershell.exe or pwsh.exe on Windows. */
 #include "sim/text/string_list.h"
 

@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_SERVE_HOST_FOLDERS_H
-#define TOOLS_COMMAND_SERVE_HOST_FOLDERS_H
+#ifndef TOOLS_COMMAND_COMMON_HOST_FOLDERS_H
+#define TOOLS_COMMAND_COMMON_HOST_FOLDERS_H
 /* The temporary folder in which `wsfcsim remote` keeps the files of a server's hosts. Scripts write
  * into it, so the server only creates and removes it, and follows no link there. */
 #include "sim/text/file_identity.h"

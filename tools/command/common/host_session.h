@@ -1,5 +1,5 @@
-#ifndef TOOLS_COMMAND_REMOTE_HOST_SESSION_H
-#define TOOLS_COMMAND_REMOTE_HOST_SESSION_H
+#ifndef TOOLS_COMMAND_COMMON_HOST_SESSION_H
+#define TOOLS_COMMAND_COMMON_HOST_SESSION_H
 /* What `wsfcsim remote` tells the processes on a simulated host, and where they find its files. The
  * PowerShell modules read the same variables and folders (HostFolders.cs). */
 #include "sim/text/string_list.h"

@@ -1,4 +1,4 @@
-#include "tools/command/serve/host_folders.h"
+#include "tools/command/common/host_folders.h"
 #include <stddef.h>
 
 #ifdef __linux__

@@ -1,10 +1,10 @@
-#include "tools/command/remote/pwsh_installation.h"
+#include "tools/command/sandbox/pwsh_installation.h"
 
 #ifdef __linux__
 #include "tools/command/common/file_lock.h"
 #include "tools/command/common/folder_listing.h"
+#include "tools/command/common/host_session.h"
 #include "tools/command/common/state_folder.h"
-#include "tools/command/remote/host_session.h"
 #include "tools/command/sandbox/confinement.h"
 #include "tools/command/subcommands.h"
 #include <fcntl.h>

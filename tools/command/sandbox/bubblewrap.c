@@ -1,4 +1,4 @@
-#include "tools/command/remote/bubblewrap.h"
+#include "tools/command/sandbox/bubblewrap.h"
 
 /* Of /usr only programs and libraries are shown: /usr/src often has the caller's files, and
  * /usr/sbin has shutdown. */
