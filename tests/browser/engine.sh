@@ -6,8 +6,5 @@ root=$1 wsfcsim=$2
 "$root/tools/build_web" --labs
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-"$root/build/web-packages/node_modules/.bin/esbuild" --log-level=warning --bundle --platform=node --format=esm \
-  --out-extension:.js=.mjs --outdir="$work" "$root/clients/web/tests/worker/thread.ts" \
-  "$root/clients/web/tests/worker/worker_test.ts"
 cd "$work"
-WSFCSIM_ROOT=$root WSFCSIM=$wsfcsim node worker_test.mjs
+WSFCSIM_ROOT=$root WSFCSIM=$wsfcsim node "$root/clients/web/tests/worker/worker_test.ts"

@@ -6,7 +6,5 @@ root=$1 wsfcsim=$2
 "$root/tools/web_tools"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-"$root/build/javascript/node_modules/.bin/esbuild" --log-level=warning --bundle --platform=node --format=esm \
-  --outfile="$work/test.mjs" "$root/clients/web/tests/server/connection_test.ts"
 cd "$work"
-WSFCSIM=$wsfcsim node test.mjs
+WSFCSIM=$wsfcsim node "$root/clients/web/tests/server/connection_test.ts"

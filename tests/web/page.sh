@@ -11,9 +11,7 @@ CHROMIUM=$({ [ "${WSFCSIM_TEST_LEVEL-}" != release ] && command -v chromium-head
 case $* in planner* | site*) pages=--planner ;; *) pages=--labs ;; esac
 "$root/tools/build_web" $pages && "$root/tools/web_tools" || exit
 [ "$*" != site.test.ts ] || [ -e "$root/build/site/index.html" ] || { echo 'the site was not built'; exit 77; }
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-export CHROMIUM WSFCSIM="$build/wsfcsim" WSFCSIM_SOURCE="$root" NODE_PATH="$root/clients/web/node_modules"
+export CHROMIUM WSFCSIM="$build/wsfcsim" WSFCSIM_SOURCE="$root"
 
 if [ "$*" = server.test.ts ]; then
   "$WSFCSIM" serve --http 127.0.0.1:0 -- true 2>&1 | grep 'has no HTTP' && exit 77
@@ -27,8 +25,6 @@ fi
 
 failed=
 for file; do
-  "$NODE_PATH/.bin/esbuild" --log-level=warning --bundle --platform=node --packages=external --sourcemap=inline \
-    --outfile="$work/test.cjs" "$root/clients/web/tests/$file" || exit 1
-  node --enable-source-maps "$work/test.cjs" || failed="$failed $file"
+  node "$root/clients/web/tests/$file" || failed="$failed $file"
 done
 [ -z "$failed" ] || { echo "failed:$failed"; exit 1; }

@@ -1,5 +1,5 @@
 // What the page asks of a simulator, whether that runs in a worker or on a server.
-import type { Check, Query, Snapshot } from './snapshot';
+import type { Check, Query, Snapshot } from './snapshot.ts';
 
 /** A lab or a scenario as the page carries it, with its includes resolved. */
 export interface Source {

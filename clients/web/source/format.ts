@@ -1,5 +1,5 @@
 // Numbers as the page prints them.
-import type { Microseconds } from './snapshot';
+import type { Microseconds } from './snapshot.ts';
 
 export const SECOND = 1_000_000;
 

@@ -1,16 +1,16 @@
 // Starts the lab page.
 import { render } from 'preact';
-import type { Contents, Source } from './connection';
-import { errorText } from './format';
-import { Page } from './parts/page';
-import { connectToServer } from './server/connection';
-import { watchForAbsence } from './state/absence';
-import { acceptDroppedFiles } from './state/grading';
-import { problem } from './state/picture';
-import { begin, loading } from './state/session';
-import { followTheme } from './state/theme';
+import type { Contents, Source } from './connection.ts';
+import { errorText } from './format.ts';
+import { Page } from './parts/page.tsx';
+import { connectToServer } from './server/connection.ts';
+import { watchForAbsence } from './state/absence.ts';
+import { acceptDroppedFiles } from './state/grading.ts';
+import { problem } from './state/picture.ts';
+import { begin, loading } from './state/session.ts';
+import { followTheme } from './state/theme.ts';
 import './style/page.css';
-import { connectToWorker } from './worker/connection';
+import { connectToWorker } from './worker/connection.ts';
 
 /** To keep the file small, an earlier lab has "=NUMBER" for each line that it shares with the current one. */
 function restoreSharedLines(sources: Source[]): void {

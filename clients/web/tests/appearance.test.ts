@@ -1,9 +1,9 @@
 // Accessibility and layout, in both themes and at three sizes.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertAccessible, assertTidy } from './appearance';
-import { DESKTOP, LAPTOP, type LabPage, visit, writePage } from './lab_page';
-import { courseScene, drainScene, failureScene, gridScene, solvedScene } from './scenes';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import { DESKTOP, LAPTOP, type LabPage, visit, writePage } from './lab_page.ts';
+import { courseScene, drainScene, failureScene, gridScene, solvedScene } from './scenes.ts';
 
 const course = writePage('labs.html');
 /** A full-HD laptop at 150 %, less the bars of Windows and the browser. */

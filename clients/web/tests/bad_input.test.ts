@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { assertTidy } from './appearance';
-import { folder, type LabPage, visit, writePage } from './lab_page';
+import { assertTidy } from './appearance.ts';
+import { folder, type LabPage, visit, writePage } from './lab_page.ts';
 
 const MARKUP = '</script><img src=x onerror=alert(1)><!--';
 const LONG = 'W'.repeat(60);

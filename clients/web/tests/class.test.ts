@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { unzipSync } from 'node:zlib';
-import type { Contents } from '../source/connection';
-import { assertAccessible, assertTidy } from './appearance';
-import { folder, gradesOf, type LabPage, setting, visit, writePage } from './lab_page';
-import { clusterButton, LOW, OpenDialog, openDialog } from './open_dialog';
+import type { Contents } from '../source/connection.ts';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import { folder, gradesOf, type LabPage, setting, visit, writePage } from './lab_page.ts';
+import { clusterButton, LOW, OpenDialog, openDialog } from './open_dialog.ts';
 
 const own = join(folder, 'own');
 mkdirSync(own);

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { assertAccessible, assertTidy } from './appearance';
-import { visit, writePage, wsfcsim } from './lab_page';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import { visit, writePage, wsfcsim } from './lab_page.ts';
 
 const course = writePage('labs.html');
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { folder, type LabPage, visit, writePage, wsfcsim } from './lab_page';
+import { folder, type LabPage, visit, writePage, wsfcsim } from './lab_page.ts';
 
 const course = writePage('labs.html');
 const submissions = join(folder, 'class');

@@ -1,8 +1,8 @@
 // The dialogs that configure a cluster, in a laptop's window.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type LabPage, visit, writePage } from './lab_page';
-import { clusterButton, LOW, OpenDialog, openDialog } from './open_dialog';
+import { type LabPage, visit, writePage } from './lab_page.ts';
+import { clusterButton, LOW, OpenDialog, openDialog } from './open_dialog.ts';
 
 const url = writePage('labs.html');
 

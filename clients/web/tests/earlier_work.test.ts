@@ -4,9 +4,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Contents } from '../source/connection';
-import { assertTidy } from './appearance';
-import { folder, gradesOf, type LabPage, servePages, setting, visit, writePage } from './lab_page';
+import type { Contents } from '../source/connection.ts';
+import { assertTidy } from './appearance.ts';
+import { folder, gradesOf, type LabPage, servePages, setting, visit, writePage } from './lab_page.ts';
 
 const VECTORS = join(setting('WSFCSIM_SOURCE'), 'tests/vectors/release-0.2.0/labs');
 const NOTICE = 'your work in another version of this lab';

@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { chromium } from 'playwright-core';
-import { assertAccessible, assertTidy } from './appearance';
-import { folder, gradesOf, LabPage, LAPTOP, servePages, setting, visitAt, writePage } from './lab_page';
-import { takePicture } from './open_dialog';
-import { solve, writeLabs } from './own_labs';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import { folder, gradesOf, LabPage, LAPTOP, servePages, setting, visitAt, writePage } from './lab_page.ts';
+import { takePicture } from './open_dialog.ts';
+import { solve, writeLabs } from './own_labs.ts';
 
 const labs = writeLabs('labs', { lab1: 'A', lab2: 'B' });
 writePage('course.html', labs);

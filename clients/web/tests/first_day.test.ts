@@ -4,9 +4,9 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { assertAccessible, assertTidy } from './appearance';
-import { DESKTOP, folder, type LabPage, LAPTOP, setting, visit, writePage } from './lab_page';
-import { clusterButton, LOW, openDialog, takePicture } from './open_dialog';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import { DESKTOP, folder, type LabPage, LAPTOP, setting, visit, writePage } from './lab_page.ts';
+import { clusterButton, LOW, openDialog, takePicture } from './open_dialog.ts';
 
 async function examineInAllSizes(lab: LabPage, picture: string): Promise<void> {
   await lab.settled();

@@ -5,10 +5,10 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
-import { assertAccessible, assertTidy } from './appearance';
-import { folder, type LabPage, setting, visit, writePage } from './lab_page';
-import { takePicture } from './open_dialog';
-import { solve, writeLabs } from './own_labs';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import { folder, type LabPage, setting, visit, writePage } from './lab_page.ts';
+import { takePicture } from './open_dialog.ts';
+import { solve, writeLabs } from './own_labs.ts';
 
 const course = writePage('labs.html');
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { folder, setting, visit, writePage } from './lab_page';
+import { folder, setting, visit, writePage } from './lab_page.ts';
 
 const recorded = join(setting('WSFCSIM_SOURCE'), 'tests/vectors/release-0.4.0/labs/course.txt');
 const labs = readFileSync(recorded, 'utf8')

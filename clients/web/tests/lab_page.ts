@@ -51,7 +51,11 @@ export async function servePages(): Promise<string> {
 }
 
 export class LabPage {
-  constructor(readonly page: Page) {}
+  readonly page: Page;
+
+  constructor(page: Page) {
+    this.page = page;
+  }
 
   panel(title: string): Locator {
     return this.page.getByRole('region', { name: title, exact: true });

@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import type { Locator } from 'playwright-core';
-import { assertAccessible } from './appearance';
+import { assertAccessible } from './appearance.ts';
 import {
   assertSaysWhatToDo,
   breakFileReaderOfWorkers,
@@ -14,7 +14,7 @@ import {
   LAPTOP,
   visit,
   writePage,
-} from './lab_page';
+} from './lab_page.ts';
 
 // A full-HD screen at 150 %, and one of 1366 by 768 at 125 % and at a zoom of 200 %.
 const FULL_HD = { width: 1280, height: 590 };

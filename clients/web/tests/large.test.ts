@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { folder, visit, writePage } from './lab_page';
+import { folder, visit, writePage } from './lab_page.ts';
 
 const hosts = Array.from({ length: 64 }, (_, number) => `HV${number + 1}`);
 const machines = Array.from({ length: 8000 }, (_, number) => `VM${number + 1}`);

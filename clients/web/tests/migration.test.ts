@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { animationsEnd, assertAccessible, assertTidy } from './appearance';
-import { type LabPage, visit, writePage } from './lab_page';
-import { migrate, pick } from './scenes';
+import { animationsEnd, assertAccessible, assertTidy } from './appearance.ts';
+import { type LabPage, visit, writePage } from './lab_page.ts';
+import { migrate, pick } from './scenes.ts';
 
 const page = writePage('labs.html');
 const sandbox = `${page}#lab=watch-a-migration`;

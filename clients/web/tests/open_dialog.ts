@@ -1,15 +1,17 @@
 // Works the dialogs that configure a cluster.
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
-import { assertAccessible, assertTidy } from './appearance';
-import type { LabPage } from './lab_page';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import type { LabPage } from './lab_page.ts';
 
 export const LOW = { width: 1280, height: 590 };
 
 export class OpenDialog {
   readonly element: Locator;
+  readonly lab: LabPage;
 
-  constructor(readonly lab: LabPage) {
+  constructor(lab: LabPage) {
+    this.lab = lab;
     this.element = lab.page.getByRole('dialog');
   }
 

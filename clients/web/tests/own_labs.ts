@@ -1,7 +1,7 @@
 // Small courses of a trainer, for the tests in which several trainees use one computer.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { folder, type LabPage } from './lab_page';
+import { folder, type LabPage } from './lab_page.ts';
 
 /** Writes labs whose task is to pause a node, and returns their folder. Each has the name of its key. */
 export function writeLabs(name: string, nodes: Record<string, string>): string {

@@ -1,8 +1,8 @@
 // Writes the pictures of the manual into the folder that PICTURES names. tools/lab_pictures runs it.
 import { join } from 'node:path';
-import { animationsEnd } from './appearance';
-import { setting, visit, writePage } from './lab_page';
-import { drainScene, failureScene, migrate, pick } from './scenes';
+import { animationsEnd } from './appearance.ts';
+import { setting, visit, writePage } from './lab_page.ts';
+import { drainScene, failureScene, migrate, pick } from './scenes.ts';
 
 void visit(writePage('labs.html'), {}, async (lab) => {
   for (const [name, scene, colorScheme] of [

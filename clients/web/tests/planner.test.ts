@@ -4,8 +4,8 @@ import { copyFileSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { FIELD_GROUPS } from '../source/planner/fields';
-import { assertAccessible } from './appearance';
+import { FIELD_GROUPS } from '../source/planner/fields.ts';
+import { assertAccessible } from './appearance.ts';
 import {
   assertSaysWhatToDo,
   breakFileReaderOfWorkers,
@@ -14,7 +14,7 @@ import {
   type LabPage,
   setting,
   visit,
-} from './lab_page';
+} from './lab_page.ts';
 import {
   commandReport,
   comparable,
@@ -24,7 +24,7 @@ import {
   writeInput,
   writePlanner,
   writeWorkbook,
-} from './planner_page';
+} from './planner_page.ts';
 
 const url = writePlanner();
 const source = (path: string) => join(setting('WSFCSIM_SOURCE'), path);

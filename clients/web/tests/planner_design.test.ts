@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
-import { folder, type LabPage, LAPTOP, visit, wsfcsim } from './lab_page';
-import { commandReport, comparable, PlannerPage, writeInput, writePlanner } from './planner_page';
+import { folder, type LabPage, LAPTOP, visit, wsfcsim } from './lab_page.ts';
+import { commandReport, comparable, PlannerPage, writeInput, writePlanner } from './planner_page.ts';
 
 const url = writePlanner();
 const list = (name: string, ...rows: string[]) => writeInput(name, `${rows.join('\n')}\n`);

@@ -5,8 +5,8 @@ import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
-import { reportInPageWords } from '../source/planner/wording';
-import { folder, setting, wsfcsim } from './lab_page';
+import { reportInPageWords } from '../source/planner/wording.ts';
+import { folder, setting, wsfcsim } from './lab_page.ts';
 
 /** What is left of a laptop's screen at a scale of 150 %. */
 export const SMALL_LAPTOP = { width: 1280, height: 590 };
@@ -80,7 +80,11 @@ export function comparable(path: string): string {
 }
 
 export class PlannerPage {
-  constructor(readonly page: Page) {}
+  readonly page: Page;
+
+  constructor(page: Page) {
+    this.page = page;
+  }
 
   async click(name: string): Promise<void> {
     await this.page.getByRole('button', { name, exact: true }).click();

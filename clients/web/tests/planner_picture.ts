@@ -1,7 +1,7 @@
 // Writes the picture of docs/planning/planner.md into the folder that PICTURES names. tools/lab_pictures runs it.
 import { join } from 'node:path';
-import { setting, visit } from './lab_page';
-import { PlannerPage, writePlanner } from './planner_page';
+import { setting, visit } from './lab_page.ts';
+import { PlannerPage, writePlanner } from './planner_page.ts';
 
 void visit(writePlanner(), { viewport: { width: 1280, height: 1040 } }, async ({ page }) => {
   const planner = new PlannerPage(page);

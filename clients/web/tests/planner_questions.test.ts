@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { readFileSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { assertAccessible } from './appearance';
-import { folder, LAPTOP, type LabPage, visit } from './lab_page';
-import { PlannerPage, writeInput, writePlanner, writeWorkbook } from './planner_page';
+import { assertAccessible } from './appearance.ts';
+import { folder, LAPTOP, type LabPage, visit } from './lab_page.ts';
+import { PlannerPage, writeInput, writePlanner, writeWorkbook } from './planner_page.ts';
 
 const url = writePlanner();
 const PHONE = { width: 390, height: 740 };

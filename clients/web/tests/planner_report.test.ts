@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
-import { folder, LAPTOP, setting, visit } from './lab_page';
-import { PlannerPage, whatif, writeInput, writePlanner } from './planner_page';
+import { folder, LAPTOP, setting, visit } from './lab_page.ts';
+import { PlannerPage, whatif, writeInput, writePlanner } from './planner_page.ts';
 
 const PHONE = { width: 360, height: 740 };
 const balancing = join(setting('WSFCSIM_SOURCE'), 'tests/vectors/reports/balancing-undoes-the-verdict.scn');

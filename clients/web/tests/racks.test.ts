@@ -1,8 +1,8 @@
 // The lab of two server rooms, solved with the mouse.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type LabPage, visit, writePage } from './lab_page';
-import { clusterButton, openDialog, takePicture } from './open_dialog';
+import { type LabPage, visit, writePage } from './lab_page.ts';
+import { clusterButton, openDialog, takePicture } from './open_dialog.ts';
 
 const ROOMS = { East: ['EAST1', 'EAST2'], West: ['WEST1', 'WEST2'] };
 

@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { gradesOf, LabPage, servePages, visit, writePage } from './lab_page';
-import { writeLabs } from './own_labs';
+import { gradesOf, LabPage, servePages, visit, writePage } from './lab_page.ts';
+import { writeLabs } from './own_labs.ts';
 
 const STEPS = 45;
 const SEEDS = process.env.WSFCSIM_TEST_LEVEL === 'release' ? 8 : 1;
@@ -35,12 +35,14 @@ class Classroom {
   private otherTab?: LabPage;
   private count = 0;
   readonly log: string[] = [];
+  private tab: LabPage;
+  private readonly home: string;
+  private seed: number;
 
-  constructor(
-    private tab: LabPage,
-    private readonly home: string,
-    private seed: number,
-  ) {
+  constructor(tab: LabPage, home: string, seed: number) {
+    this.tab = tab;
+    this.home = home;
+    this.seed = seed;
     for (const page of Object.keys(this.pages)) this.build(page);
   }
 

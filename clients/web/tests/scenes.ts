@@ -1,5 +1,5 @@
 // States of the page that the tests examine and the manual shows.
-import type { LabPage } from './lab_page';
+import type { LabPage } from './lab_page.ts';
 
 export async function courseScene(lab: LabPage): Promise<void> {
   await lab.loaded();

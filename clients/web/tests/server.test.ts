@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { folder, setting, visit, wsfcsim } from './lab_page';
-import { clusterButton, LOW, openDialog } from './open_dialog';
+import { folder, setting, visit, wsfcsim } from './lab_page.ts';
+import { clusterButton, LOW, openDialog } from './open_dialog.ts';
 
 type Variables = Record<string, string | undefined>;
 

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { assertAccessible, assertTidy } from './appearance';
-import { gradesOf, LabPage, visit, visitAt, writePage } from './lab_page';
-import { takePicture } from './open_dialog';
-import { solve, writeLabs } from './own_labs';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import { gradesOf, LabPage, visit, visitAt, writePage } from './lab_page.ts';
+import { takePicture } from './open_dialog.ts';
+import { solve, writeLabs } from './own_labs.ts';
 
 const week1 = writeLabs('week1', { lab1: 'A', lab2: 'B' });
 const week2 = writeLabs('week2', { lab1: 'C' });

@@ -9,8 +9,8 @@ import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { test } from 'node:test';
 import type { Page } from 'playwright-core';
-import { type LabPage, LAPTOP, setting, visit } from './lab_page';
-import { PlannerPage } from './planner_page';
+import { type LabPage, LAPTOP, setting, visit } from './lab_page.ts';
+import { PlannerPage } from './planner_page.ts';
 
 const BELOW = '/some/path/';
 const PHONE = { width: 390, height: 844 };

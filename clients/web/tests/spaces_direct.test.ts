@@ -1,8 +1,8 @@
 // Storage Spaces Direct: a repair that blocks a drain, and a volume that goes offline.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertAccessible, assertTidy } from './appearance';
-import { visit, writePage } from './lab_page';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import { visit, writePage } from './lab_page.ts';
 
 void test('the page shows a repair, and explains a refused drain and an offline volume', () =>
   visit(writePage('labs.html'), {}, async (lab) => {

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { Engine } from '../source/worker/engine';
-import { folder, type LabPage, setting, visit, writePage } from './lab_page';
+import { Engine } from '../source/worker/engine.ts';
+import { folder, type LabPage, setting, visit, writePage } from './lab_page.ts';
 
 const SMALL = join(setting('CLUSTERS'), 'small.scn');
 const LARGE = join(setting('CLUSTERS'), 'large.scn');

@@ -1,10 +1,10 @@
 // A grade says what the trainee did, and the page shows what the cluster does.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertTidy } from './appearance';
-import { gradesOf, type LabPage, visit, writePage } from './lab_page';
-import { clusterButton, openDialog, takePicture } from './open_dialog';
-import { solve, writeLabs } from './own_labs';
+import { assertTidy } from './appearance.ts';
+import { gradesOf, type LabPage, visit, writePage } from './lab_page.ts';
+import { clusterButton, openDialog, takePicture } from './open_dialog.ts';
+import { solve, writeLabs } from './own_labs.ts';
 
 const course = writePage('labs.html');
 const own = writeLabs('own', { lab1: 'A', lab2: 'B' });

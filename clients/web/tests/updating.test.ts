@@ -1,8 +1,8 @@
 // An updating run: it shows each node's state, and goes on after a reload.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { assertAccessible, assertTidy } from './appearance';
-import { visit, writePage } from './lab_page';
+import { assertAccessible, assertTidy } from './appearance.ts';
+import { visit, writePage } from './lab_page.ts';
 
 void test('an updating run is seen on the nodes, and survives a reload', () =>
   visit(writePage('labs.html'), { viewport: { width: 1280, height: 590 } }, async (lab) => {

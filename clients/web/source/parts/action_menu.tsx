@@ -2,11 +2,11 @@
 import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Action, DialogEntry, ObjectName } from '../snapshot';
-import { openForm } from '../state/open_form';
-import { frame, onlyWatches, refresh, select } from '../state/picture';
-import { run } from '../state/session';
-import { Icon } from './icon';
+import type { Action, DialogEntry, ObjectName } from '../snapshot.ts';
+import { openForm } from '../state/open_form.ts';
+import { frame, onlyWatches, refresh, select } from '../state/picture.ts';
+import { run } from '../state/session.ts';
+import { Icon } from './icon.tsx';
 
 const MARGIN = 6;
 const SUBMENU_WIDTH_MIN = 150;

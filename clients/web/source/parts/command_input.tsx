@@ -2,9 +2,9 @@
 import { useSignal } from '@preact/signals';
 import type { JSX, TargetedKeyboardEvent } from 'preact';
 import { useRef } from 'preact/hooks';
-import { onlyWatches } from '../state/picture';
-import { complete, contents } from '../state/session';
-import { draft, enter, history, stop, unfinished } from '../state/typed_lines';
+import { onlyWatches } from '../state/picture.ts';
+import { complete, contents } from '../state/session.ts';
+import { draft, enter, history, stop, unfinished } from '../state/typed_lines.ts';
 
 const CANDIDATES_SHOWN = 12;
 const ROWS_MAX = 6;

@@ -2,14 +2,14 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { type Entry, entries } from '../state/console_log';
-import { isShown } from '../state/panels';
-import { frame } from '../state/picture';
-import { canSkipWait, contents, running, skipWait } from '../state/session';
-import { focusConsole, stop, typedAhead, unfinished } from '../state/typed_lines';
-import { CommandInput } from './command_input';
-import { Icon } from './icon';
-import { Panel } from './panel';
+import { type Entry, entries } from '../state/console_log.ts';
+import { isShown } from '../state/panels.ts';
+import { frame } from '../state/picture.ts';
+import { canSkipWait, contents, running, skipWait } from '../state/session.ts';
+import { focusConsole, stop, typedAhead, unfinished } from '../state/typed_lines.ts';
+import { CommandInput } from './command_input.tsx';
+import { Icon } from './icon.tsx';
+import { Panel } from './panel.tsx';
 
 function Line({ line, column = 0 }: { line: string; column?: number }): JSX.Element {
   const wrong = column > 0 ? (/^\S*/.exec(line.slice(column - 1))?.[0] ?? '') : '';

@@ -1,17 +1,17 @@
 // The list of labs by module, with the trainee's progress, and the sandboxes.
 import type { JSX } from 'preact';
-import type { Source } from '../connection';
-import { attemptsToSubmit } from '../state/course_file';
-import { isExam } from '../state/exam';
-import { canGrade } from '../state/grading';
-import { onlyWatches } from '../state/picture';
-import { isSolved as isSolvedAmong, otherWork } from '../state/progress';
-import { contents, dialog, labs, offerNewTrainee, open, workIn } from '../state/session';
-import { offerOtherWork } from '../state/submitting';
-import { Dialog } from './dialog';
-import { Icon } from './icon';
-import { ManualLink } from './manual_link';
-import { labFacts } from './task';
+import type { Source } from '../connection.ts';
+import { attemptsToSubmit } from '../state/course_file.ts';
+import { isExam } from '../state/exam.ts';
+import { canGrade } from '../state/grading.ts';
+import { onlyWatches } from '../state/picture.ts';
+import { isSolved as isSolvedAmong, otherWork } from '../state/progress.ts';
+import { contents, dialog, labs, offerNewTrainee, open, workIn } from '../state/session.ts';
+import { offerOtherWork } from '../state/submitting.ts';
+import { Dialog } from './dialog.tsx';
+import { Icon } from './icon.tsx';
+import { ManualLink } from './manual_link.tsx';
+import { labFacts } from './task.tsx';
 
 function isSolved(source: Source): boolean {
   return isSolvedAmong(source, contents.value.sources);

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { dialog } from '../state/session';
-import { Icon } from './icon';
+import { dialog } from '../state/session.ts';
+import { Icon } from './icon.tsx';
 
 export function closeDialog(): void {
   dialog.value = undefined;

@@ -1,6 +1,6 @@
 // The small dialogs: the questions, and help.
 import type { JSX } from 'preact';
-import { isExam } from '../state/exam';
+import { isExam } from '../state/exam.ts';
 import {
   contents,
   currentLab,
@@ -12,15 +12,15 @@ import {
   opened,
   restart,
   reveal,
-} from '../state/session';
-import { submitted } from '../state/submitting';
-import { lacksName } from '../state/trainee';
-import { Course } from './course';
-import { closeDialog, Dialog } from './dialog';
-import { Grading } from './grading';
-import { Examinee, FileText, LeaveLab, NewTrainee, WhoIsThere } from './hand_over';
-import { ManualLink } from './manual_link';
-import { Submit, SubmitOther } from './submit';
+} from '../state/session.ts';
+import { submitted } from '../state/submitting.ts';
+import { lacksName } from '../state/trainee.ts';
+import { Course } from './course.tsx';
+import { closeDialog, Dialog } from './dialog.tsx';
+import { Grading } from './grading.tsx';
+import { Examinee, FileText, LeaveLab, NewTrainee, WhoIsThere } from './hand_over.tsx';
+import { ManualLink } from './manual_link.tsx';
+import { Submit, SubmitOther } from './submit.tsx';
 
 interface QuestionProps {
   title: string;

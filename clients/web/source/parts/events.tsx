@@ -1,11 +1,11 @@
 // The cluster's events, the newest first, each with the cause of an automatic action.
 import { useComputed, useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { clockText, countText } from '../format';
-import type { ClusterEvent } from '../snapshot';
-import { events } from '../state/picture';
-import { Icon } from './icon';
-import { Panel, Scroller } from './panel';
+import { clockText, countText } from '../format.ts';
+import type { ClusterEvent } from '../snapshot.ts';
+import { events } from '../state/picture.ts';
+import { Icon } from './icon.tsx';
+import { Panel, Scroller } from './panel.tsx';
 
 const ROWS_MAX = 100;
 const symbols = { Critical: 'bad', Error: 'bad', Warning: 'warning', Information: 'information' } as const;

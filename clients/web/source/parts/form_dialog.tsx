@@ -1,7 +1,7 @@
 // The one component behind all dialogs that configure the cluster. It shows the commands that it will run.
 import type { JSX, TargetedSubmitEvent } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Form } from '../snapshot';
+import type { Form } from '../snapshot.ts';
 import {
   closeForm,
   formIsOffered,
@@ -9,11 +9,11 @@ import {
   openedForm,
   shownForm,
   submitForm,
-} from '../state/open_form';
-import { frame } from '../state/picture';
-import { Dialog } from './dialog';
-import { FormField } from './form_fields';
-import { Icon } from './icon';
+} from '../state/open_form.ts';
+import { frame } from '../state/picture.ts';
+import { Dialog } from './dialog.tsx';
+import { FormField } from './form_fields.tsx';
+import { Icon } from './icon.tsx';
 
 function Commands({ lines }: { lines: string[] }): JSX.Element {
   return (

@@ -1,9 +1,9 @@
 // The controls for the fields of a form.
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Field, Option } from '../snapshot';
-import { giveValues } from '../state/open_form';
-import { Icon } from './icon';
+import type { Field, Option } from '../snapshot.ts';
+import { giveValues } from '../state/open_form.ts';
+import { Icon } from './icon.tsx';
 
 /** Longer texts make no valid command, and would not fit into the address of a request to a server. */
 const TEXT_LENGTH_MAX = 1000;

@@ -1,7 +1,7 @@
 // Lets the tile of a role glide from its former node to its new one.
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Workload } from '../snapshot';
-import { keyOf } from '../state/picture';
+import type { Workload } from '../snapshot.ts';
+import { keyOf } from '../state/picture.ts';
 
 /** More would be a blur, and measuring them would slow the frame. */
 const GLIDES_PER_FRAME = 40;

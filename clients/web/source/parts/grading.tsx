@@ -1,12 +1,12 @@
 // The dialog in which a trainer grades a class.
 import { useSignal } from '@preact/signals';
 import { type ComponentChild, h, type JSX } from 'preact';
-import { clockText, countText } from '../format';
-import { download } from '../state/download';
-import { addToClass, classFiles, clearClass, grading } from '../state/grading';
-import { isSameName } from '../state/trainee';
-import type { Grades, Work } from '../worker/grader';
-import { Dialog } from './dialog';
+import { clockText, countText } from '../format.ts';
+import { download } from '../state/download.ts';
+import { addToClass, classFiles, clearClass, grading } from '../state/grading.ts';
+import { isSameName } from '../state/trainee.ts';
+import type { Grades, Work } from '../worker/grader.ts';
+import { Dialog } from './dialog.tsx';
 
 function choose(webkitdirectory: boolean): void {
   const input = Object.assign(document.createElement('input'), {

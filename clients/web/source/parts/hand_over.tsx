@@ -2,11 +2,11 @@
 import { type Signal, signal, useSignal } from '@preact/signals';
 import type { ComponentChildren, JSX } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import { countText, errorText } from '../format';
-import { download, fileName } from '../state/download';
-import { isExam } from '../state/exam';
-import { canGrade } from '../state/grading';
-import type { Work } from '../state/progress';
+import { countText, errorText } from '../format.ts';
+import { download, fileName } from '../state/download.ts';
+import { isExam } from '../state/exam.ts';
+import { canGrade } from '../state/grading.ts';
+import type { Work } from '../state/progress.ts';
 import {
   admitTrainee,
   dialog,
@@ -17,8 +17,8 @@ import {
   saveRunningCommands,
   submissionOf,
   wanted,
-} from '../state/session';
-import { submissionFile, submitted } from '../state/submitting';
+} from '../state/session.ts';
+import { submissionFile, submitted } from '../state/submitting.ts';
 import {
   beginNewTrainee,
   isSameName,
@@ -30,9 +30,9 @@ import {
   traineeFile,
   traineeName,
   workOfTrainee,
-} from '../state/trainee';
-import { closeDialog, Dialog } from './dialog';
-import { NameField } from './name_field';
+} from '../state/trainee.ts';
+import { closeDialog, Dialog } from './dialog.tsx';
+import { NameField } from './name_field.tsx';
 
 /** The name of somebody who found the last trainee's work when submitting. */
 export const newcomer = signal('');

@@ -1,6 +1,6 @@
 // The page's symbols. Each tone has a shape of its own, so that colour is never the only signal.
 import type { JSX } from 'preact';
-import type { Status } from '../snapshot';
+import type { Status } from '../snapshot.ts';
 
 const CIRCLE = 'M8 1.75a6.25 6.25 0 1 0 0 12.5 6.25 6.25 0 0 0 0-12.5Z';
 

@@ -1,11 +1,11 @@
 // Networks with their cut links, and the storage pool with the volumes.
 import type { JSX } from 'preact';
-import type { Frame } from '../connection';
-import { bandwidthText, capacityText, countText } from '../format';
-import type { CutLink, Pool, Repair, Status, Volume } from '../snapshot';
-import { Icon, StatusText } from './icon';
-import { ObjectButton } from './object_button';
-import { Panel, Scroller } from './panel';
+import type { Frame } from '../connection.ts';
+import { bandwidthText, capacityText, countText } from '../format.ts';
+import type { CutLink, Pool, Repair, Status, Volume } from '../snapshot.ts';
+import { Icon, StatusText } from './icon.tsx';
+import { ObjectButton } from './object_button.tsx';
+import { Panel, Scroller } from './panel.tsx';
 
 function Exceptions({ nodes }: { nodes: { node: string; status: Status }[] }): JSX.Element {
   return (

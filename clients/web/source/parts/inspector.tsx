@@ -1,11 +1,11 @@
 // The properties of the selected object, and the buttons of its menus.
 import type { JSX, TargetedMouseEvent } from 'preact';
-import type { Inspection, Property } from '../snapshot';
-import { openForm } from '../state/open_form';
-import { onlyWatches } from '../state/picture';
-import { type MenuEntry, openMenu } from './action_menu';
-import { Icon, StatusText } from './icon';
-import { Panel, Scroller } from './panel';
+import type { Inspection, Property } from '../snapshot.ts';
+import { openForm } from '../state/open_form.ts';
+import { onlyWatches } from '../state/picture.ts';
+import { type MenuEntry, openMenu } from './action_menu.tsx';
+import { Icon, StatusText } from './icon.tsx';
+import { Panel, Scroller } from './panel.tsx';
 
 export function MenuButton({ label, actions }: { label: string; actions: MenuEntry[] }): JSX.Element {
   const show = ({ currentTarget }: TargetedMouseEvent<HTMLElement>): void => {

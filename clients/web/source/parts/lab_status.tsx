@@ -1,8 +1,8 @@
 // One line that says whether the lab is solved, or what keeps it unsolved. The checks can be scrolled away.
 import type { JSX } from 'preact';
-import type { LabState } from '../snapshot';
-import { isExam } from '../state/exam';
-import { Icon } from './icon';
+import type { LabState } from '../snapshot.ts';
+import { isExam } from '../state/exam.ts';
+import { Icon } from './icon.tsx';
 
 interface Standing {
   tone: 'good' | 'bad' | 'warning' | 'open';

@@ -1,9 +1,9 @@
 // The present or last live migration of the selected VM, pass by pass.
 import type { JSX } from 'preact';
-import type { Attempt, Pass, WatchedMigration } from '../snapshot';
-import { StatusText } from './icon';
-import { MenuButton } from './inspector';
-import { Panel, Scroller } from './panel';
+import type { Attempt, Pass, WatchedMigration } from '../snapshot.ts';
+import { StatusText } from './icon.tsx';
+import { MenuButton } from './inspector.tsx';
+import { Panel, Scroller } from './panel.tsx';
 
 /** The chart is drawn in percent, and stretched to its box. */
 const FULL = 100;

@@ -1,18 +1,18 @@
 // The nodes with their memory, roles and VMs.
 import { useSignal } from '@preact/signals';
 import { Component, type JSX } from 'preact';
-import type { Frame } from '../connection';
-import { countText, memoryText } from '../format';
-import type { ClusterNode, Tone, Workload } from '../snapshot';
-import { openForm } from '../state/open_form';
-import { keyOf, onlyWatches, select, selection } from '../state/picture';
-import { openContextMenu } from './action_menu';
-import { useGliding } from './gliding';
-import { Icon, StatusText } from './icon';
-import { nodeColour } from './node_colour';
-import { ObjectButton } from './object_button';
-import { Panel, Scroller } from './panel';
-import { WorkloadList, type WorkloadListProps } from './workload_list';
+import type { Frame } from '../connection.ts';
+import { countText, memoryText } from '../format.ts';
+import type { ClusterNode, Tone, Workload } from '../snapshot.ts';
+import { openForm } from '../state/open_form.ts';
+import { keyOf, onlyWatches, select, selection } from '../state/picture.ts';
+import { openContextMenu } from './action_menu.tsx';
+import { useGliding } from './gliding.ts';
+import { Icon, StatusText } from './icon.tsx';
+import { nodeColour } from './node_colour.ts';
+import { ObjectButton } from './object_button.tsx';
+import { Panel, Scroller } from './panel.tsx';
+import { WorkloadList, type WorkloadListProps } from './workload_list.tsx';
 
 /** Above these numbers of roles, tiles get narrow on a low screen, and become cells. */
 const WIDE_TILES_MAX = 8;

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact';
-import type { ObjectName } from '../snapshot';
-import { keyOf, select, selection } from '../state/picture';
-import { openContextMenu } from './action_menu';
+import type { ObjectName } from '../snapshot.ts';
+import { keyOf, select, selection } from '../state/picture.ts';
+import { openContextMenu } from './action_menu.tsx';
 
 /** An object's name. A click selects the object, and a right-click opens its menu. */
 export function ObjectButton({

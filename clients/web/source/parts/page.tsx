@@ -1,9 +1,9 @@
 // The page's layout.
 import type { ComponentChildren, JSX } from 'preact';
-import type { Frame } from '../connection';
-import { events, frame, outage, problem } from '../state/picture';
-import { isShown, migrationPanel } from '../state/panels';
-import { markNoticed, type OtherWork } from '../state/progress';
+import type { Frame } from '../connection.ts';
+import { events, frame, outage, problem } from '../state/picture.ts';
+import { isShown, migrationPanel } from '../state/panels.ts';
+import { markNoticed, type OtherWork } from '../state/progress.ts';
 import {
   departures,
   dialog,
@@ -13,26 +13,26 @@ import {
   open,
   openSolvingAttempt,
   workInOtherVersions,
-} from '../state/session';
-import { storageWorks } from '../state/storage';
-import { offerOtherWork, submitted } from '../state/submitting';
-import { ActionMenu } from './action_menu';
-import { Console } from './console';
-import { Dialogs } from './dialogs';
-import { Announcement, Events } from './events';
-import { FormDialog } from './form_dialog';
-import { Icon } from './icon';
-import { Networks, Volumes } from './infrastructure';
-import { Inspector } from './inspector';
-import { LabStatus } from './lab_status';
-import { MigrationPanel } from './migration';
-import { Nodes } from './nodes';
-import { ClosedPanels } from './panel';
-import { bottomHeight, Splitter } from './splitter';
-import { Task } from './task';
-import { Timeline } from './timeline';
-import { Toolbar } from './toolbar';
-import { Votes } from './votes';
+} from '../state/session.ts';
+import { storageWorks } from '../state/storage.ts';
+import { offerOtherWork, submitted } from '../state/submitting.ts';
+import { ActionMenu } from './action_menu.tsx';
+import { Console } from './console.tsx';
+import { Dialogs } from './dialogs.tsx';
+import { Announcement, Events } from './events.tsx';
+import { FormDialog } from './form_dialog.tsx';
+import { Icon } from './icon.tsx';
+import { Networks, Volumes } from './infrastructure.tsx';
+import { Inspector } from './inspector.tsx';
+import { LabStatus } from './lab_status.tsx';
+import { MigrationPanel } from './migration.tsx';
+import { Nodes } from './nodes.tsx';
+import { ClosedPanels } from './panel.tsx';
+import { bottomHeight, Splitter } from './splitter.tsx';
+import { Task } from './task.tsx';
+import { Timeline } from './timeline.tsx';
+import { Toolbar } from './toolbar.tsx';
+import { Votes } from './votes.tsx';
 
 interface NoticeProps {
   text: string;

@@ -2,8 +2,8 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren, JSX, TargetedKeyboardEvent } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { closePanel, enlarged, focusSoon, isOpen, isShown, showPanel } from '../state/panels';
-import { Icon } from './icon';
+import { closePanel, enlarged, focusSoon, isOpen, isShown, showPanel } from '../state/panels.ts';
+import { Icon } from './icon.tsx';
 
 interface PanelProps {
   /** Also its class. */

@@ -2,14 +2,14 @@
 import { type Signal, useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { isExam } from '../state/exam';
-import { frame } from '../state/picture';
-import { offerNewTrainee, openSolvingAttempt, otherSolvingAttempt } from '../state/session';
-import { labsToSubmit, otherToSubmit, submit, submitCourse, submitOther } from '../state/submitting';
-import { isSameName, traineeName } from '../state/trainee';
-import { Dialog } from './dialog';
-import { newcomer } from './hand_over';
-import { NameField } from './name_field';
+import { isExam } from '../state/exam.ts';
+import { frame } from '../state/picture.ts';
+import { offerNewTrainee, openSolvingAttempt, otherSolvingAttempt } from '../state/session.ts';
+import { labsToSubmit, otherToSubmit, submit, submitCourse, submitOther } from '../state/submitting.ts';
+import { isSameName, traineeName } from '../state/trainee.ts';
+import { Dialog } from './dialog.tsx';
+import { newcomer } from './hand_over.tsx';
+import { NameField } from './name_field.tsx';
 
 /** Somebody who has not begun as a new trainee would hand in the last one's work. */
 function OwnName({ name }: { name: Signal<string> }): JSX.Element {

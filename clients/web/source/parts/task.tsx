@@ -1,16 +1,16 @@
 // The lab's task with its live checks, or a short guide in a sandbox.
 import type { ComponentChildren, JSX } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Source } from '../connection';
-import type { Check, LabState } from '../snapshot';
-import { isExam } from '../state/exam';
-import { onlyWatches } from '../state/picture';
-import { contents, currentLab, dialog, labs, nextLab, open, opened, reveal } from '../state/session';
-import { focusConsole } from '../state/typed_lines';
-import { isMigrationSandbox } from '../state/watched_migration';
-import { Icon } from './icon';
-import { LabStatus } from './lab_status';
-import { Panel, Scroller } from './panel';
+import type { Source } from '../connection.ts';
+import type { Check, LabState } from '../snapshot.ts';
+import { isExam } from '../state/exam.ts';
+import { onlyWatches } from '../state/picture.ts';
+import { contents, currentLab, dialog, labs, nextLab, open, opened, reveal } from '../state/session.ts';
+import { focusConsole } from '../state/typed_lines.ts';
+import { isMigrationSandbox } from '../state/watched_migration.ts';
+import { Icon } from './icon.tsx';
+import { LabStatus } from './lab_status.tsx';
+import { Panel, Scroller } from './panel.tsx';
 
 export function labFacts({ difficulty, minutes }: Source): string {
   const level = difficulty && difficulty.charAt(0).toUpperCase() + difficulty.slice(1);

@@ -2,12 +2,12 @@
 import { useSignal } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useMemo } from 'preact/hooks';
-import type { Frame } from '../connection';
-import { clockText, countText, durationText, SECOND } from '../format';
-import type { Mark, Microseconds } from '../snapshot';
-import { keyOf, selection, type Track, tracks } from '../state/picture';
-import { nodeColour } from './node_colour';
-import { Panel, Scroller } from './panel';
+import type { Frame } from '../connection.ts';
+import { clockText, countText, durationText, SECOND } from '../format.ts';
+import type { Mark, Microseconds } from '../snapshot.ts';
+import { keyOf, selection, type Track, tracks } from '../state/picture.ts';
+import { nodeColour } from './node_colour.ts';
+import { Panel, Scroller } from './panel.tsx';
 
 const ROWS_MAX = 40;
 const SPANS = { All: Infinity, '1 hour': 3600, '10 min': 600, '1 min': 60 };

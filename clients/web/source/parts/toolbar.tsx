@@ -2,10 +2,10 @@
 import { computed } from '@preact/signals';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import type { Clock, Frame } from '../connection';
-import { clockText } from '../format';
-import { openedForm } from '../state/open_form';
-import { frame as latestFrame, onlyWatches } from '../state/picture';
+import type { Clock, Frame } from '../connection.ts';
+import { clockText } from '../format.ts';
+import { openedForm } from '../state/open_form.ts';
+import { frame as latestFrame, onlyWatches } from '../state/picture.ts';
 import {
   changeClock,
   contents,
@@ -16,11 +16,11 @@ import {
   run,
   saveScenario,
   step,
-} from '../state/session';
-import { isDark, switchTheme } from '../state/theme';
-import { shownName } from '../state/trainee';
-import { focusConsole } from '../state/typed_lines';
-import { Icon, type IconName } from './icon';
+} from '../state/session.ts';
+import { isDark, switchTheme } from '../state/theme.ts';
+import { shownName } from '../state/trainee.ts';
+import { focusConsole } from '../state/typed_lines.ts';
+import { Icon, type IconName } from './icon.tsx';
 
 const SPEEDS = [1, 2, 5, 10, 60, 600];
 

@@ -1,9 +1,9 @@
 // The votes, and which single loss the cluster would not survive.
 import type { JSX } from 'preact';
-import { countText } from '../format';
-import type { Pool, Quorum, Status, Voter } from '../snapshot';
-import { Icon, StatusText } from './icon';
-import { Panel, Scroller } from './panel';
+import { countText } from '../format.ts';
+import type { Pool, Quorum, Status, Voter } from '../snapshot.ts';
+import { Icon, StatusText } from './icon.tsx';
+import { Panel, Scroller } from './panel.tsx';
 
 function oneOf(names: string[], plural: string): string {
   return names.length > 4

@@ -1,11 +1,11 @@
 // The roles and VMs of one node: as tiles, or as small cells in a large cluster.
 import type { JSX, TargetedKeyboardEvent } from 'preact';
 import { useId } from 'preact/hooks';
-import { memoryText } from '../format';
-import type { Migration, Workload } from '../snapshot';
-import { keyOf, select } from '../state/picture';
-import { openContextMenu } from './action_menu';
-import { Icon, StatusText } from './icon';
+import { memoryText } from '../format.ts';
+import type { Migration, Workload } from '../snapshot.ts';
+import { keyOf, select } from '../state/picture.ts';
+import { openContextMenu } from './action_menu.tsx';
+import { Icon, StatusText } from './icon.tsx';
 
 export interface WorkloadListProps {
   node: string;

@@ -1,8 +1,8 @@
 // One instance of planner.wasm. Its functions are in sim/browser/planner/planner_exports.c.
-import { decodeBase64 } from '../worker/embedded';
-import { Refusal, WasmModule } from '../worker/module';
-import { readPart, type SentFile } from '../worker/sent_file';
-import type { Job, News, Standing } from './job';
+import { decodeBase64 } from '../worker/embedded.ts';
+import { Refusal, WasmModule } from '../worker/module.ts';
+import { readPart, type SentFile } from '../worker/sent_file.ts';
+import type { Job, News, Standing } from './job.ts';
 
 type Callable = (...values: number[]) => unknown;
 
@@ -16,10 +16,10 @@ function unreadable({ file, isLarge }: SentFile): never {
 }
 
 export class Calculator extends WasmModule {
-  constructor(
-    private readonly job: Job,
-    private readonly tell: (news: News) => void,
-  ) {
+  private readonly job: Job;
+  private readonly tell: (news: News) => void;
+
+  constructor(job: Job, tell: (news: News) => void) {
     const [planner, libcsv] = [compile(job.modules[0]), compile(job.modules[1])];
     // Each module needs the other, so planner.wasm gets functions that look up libcsv's when they are called.
     const env: WebAssembly.ModuleImports = {};
@@ -44,6 +44,8 @@ export class Calculator extends WasmModule {
     });
     // libcsv needs fputc only to write files, which the page never does.
     const csv = new WebAssembly.Instance(libcsv, { env: { ...this.exports, fputc: () => -1 } }).exports;
+    this.job = job;
+    this.tell = tell;
   }
 
   /** Returns false if a value is invalid. */

@@ -1,6 +1,6 @@
 // What the planner has said about tables, columns and rows: with a button, or in a list of "What was read".
 import { signal } from '@preact/signals';
-import type { ListAnswer, ListQuestion, Table } from './job';
+import type { ListAnswer, ListQuestion, Table } from './job.ts';
 
 export interface Decision {
   option: ListAnswer['option'];

@@ -1,5 +1,5 @@
 // The fields of the form. Each is an option of `wsfcsim whatif`, whose table checks the value.
-import type { Option } from './job';
+import type { Option } from './job.ts';
 
 export interface Field {
   option: string;

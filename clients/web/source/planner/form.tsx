@@ -1,7 +1,7 @@
 // The form for hosts, growth, limits and storage.
-import { completed, type Field, FIELD_GROUPS, FIELDS, optionsOf } from './fields';
-import type { Option } from './job';
-import { failure, formVersion, setOptions } from './plan';
+import { completed, type Field, FIELD_GROUPS, FIELDS, optionsOf } from './fields.ts';
+import type { Option } from './job.ts';
+import { failure, formVersion, setOptions } from './plan.ts';
 
 function Input({ field }: { field: Field }) {
   const { option, label, example, hint, choices, isList } = field;

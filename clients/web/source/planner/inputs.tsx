@@ -1,6 +1,6 @@
 // Where files come from: the first screen, and the list of clusters.
 import { useRef } from 'preact/hooks';
-import { download } from '../state/download';
+import { download } from '../state/download.ts';
 import {
   addFiles,
   chooseCluster,
@@ -9,7 +9,7 @@ import {
   embeddedFile,
   SAMPLE_FILES,
   showSample,
-} from './plan';
+} from './plan.ts';
 
 const COLLECTOR = 'Export-WsfcsimInventory.ps1';
 

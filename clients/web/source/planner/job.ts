@@ -1,5 +1,5 @@
 // The messages between the planner page and its worker. A worker makes one report.
-import type { SentFile } from '../worker/sent_file';
+import type { SentFile } from '../worker/sent_file.ts';
 
 /** An option of `wsfcsim whatif` with its value, which is empty for a flag. */
 export type Option = [name: string, value: string];

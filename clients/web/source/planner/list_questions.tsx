@@ -1,8 +1,8 @@
 // The simulator's questions about the lists, with a button for each answer.
-import { decisionOfButton } from './decisions';
-import { lastChanged } from './inputs';
-import type { ListAnswer, ListQuestion } from './job';
-import { decide, files, listQuestions, removeFile, tables } from './plan';
+import { decisionOfButton } from './decisions.ts';
+import { lastChanged } from './inputs.tsx';
+import type { ListAnswer, ListQuestion } from './job.ts';
+import { decide, files, listQuestions, removeFile, tables } from './plan.ts';
 
 /** With more remarks than these, the report would begin below the screen. */
 const REMARKS_SHOWN = 3;

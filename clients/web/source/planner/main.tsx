@@ -1,13 +1,13 @@
 // The planner page. The simulator writes the report; this page has no rule and no calculation.
 import { render } from 'preact';
 import '../../../../sim/planning/planner/report.css';
-import { ManualLink } from '../parts/manual_link';
-import { download } from '../state/download';
+import { ManualLink } from '../parts/manual_link.tsx';
+import { download } from '../state/download.ts';
 import '../style/colours.css';
-import { Form } from './form';
-import { About, Clusters, Welcome } from './inputs';
-import { BLOCKING_TOPICS, type Report } from './job';
-import { FirstQuestion, questionsAbout, Remarks } from './list_questions';
+import { Form } from './form.tsx';
+import { About, Clusters, Welcome } from './inputs.tsx';
+import { BLOCKING_TOPICS, type Report } from './job.ts';
+import { FirstQuestion, questionsAbout, Remarks } from './list_questions.tsx';
 import {
   activity,
   addFiles,
@@ -23,11 +23,11 @@ import {
   trials,
   whenReady,
   withReport,
-} from './plan';
+} from './plan.ts';
 import './planner.css';
-import { Answers, openQuestion, Question } from './questions';
-import { errorsOf, Reading } from './reading';
-import { inPageWords, reportInPageWords } from './wording';
+import { Answers, openQuestion, Question } from './questions.tsx';
+import { errorsOf, Reading } from './reading.tsx';
+import { inPageWords, reportInPageWords } from './wording.ts';
 
 function isFinished(): boolean {
   return activity.value === 'idle' && report.value !== undefined && failure.value === undefined;

@@ -1,11 +1,11 @@
 // What the planner has given, and the job that makes the report. A change starts a new job.
 import { batch, computed, signal } from '@preact/signals';
-import { errorText } from '../format';
-import { decodeBase64, embedded, workerAddress } from '../worker/embedded';
-import { prepareFiles } from '../worker/sent_file';
-import { type Decision, decisions, withDecision } from './decisions';
-import type { Job, ListedCluster, ListQuestion, News, Option, Report, Standing, Table } from './job';
-import { describeOption } from './wording';
+import { errorText } from '../format.ts';
+import { decodeBase64, embedded, workerAddress } from '../worker/embedded.ts';
+import { prepareFiles } from '../worker/sent_file.ts';
+import { type Decision, decisions, withDecision } from './decisions.ts';
+import type { Job, ListedCluster, ListQuestion, News, Option, Report, Standing, Table } from './job.ts';
+import { describeOption } from './wording.ts';
 
 export const SAMPLE_FILES = ['sample-vms.csv', 'sample-hosts.csv'];
 

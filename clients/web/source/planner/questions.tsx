@@ -1,8 +1,8 @@
 // The questions about values that the files lack, and the planner's answers.
-import { decisions } from './decisions';
-import { completed } from './fields';
-import { answer, answers, failure, hasOption, standing, tables, withdraw } from './plan';
-import { describeOption, inPageWords } from './wording';
+import { decisions } from './decisions.ts';
+import { completed } from './fields.ts';
+import { answer, answers, failure, hasOption, standing, tables, withdraw } from './plan.ts';
+import { describeOption, inPageWords } from './wording.ts';
 
 const QUESTIONS: Record<string, { title: string; why: string; label: string; example: string }> = {
   '--host-memory': {

@@ -1,10 +1,10 @@
 // "What was read": each file with its tables, their errors, and the lists that change how they are read.
-import { decisionAbout, decisionOfList } from './decisions';
-import { ChooseFiles, lastChanged } from './inputs';
-import { BLOCKING_TOPICS, type Table } from './job';
-import { AnswerButtons, questionsAbout } from './list_questions';
-import { decide, files, isUnsettled, removeFile, replacements, tables, withdraw } from './plan';
-import { inPageWords } from './wording';
+import { decisionAbout, decisionOfList } from './decisions.ts';
+import { ChooseFiles, lastChanged } from './inputs.tsx';
+import { BLOCKING_TOPICS, type Table } from './job.ts';
+import { AnswerButtons, questionsAbout } from './list_questions.tsx';
+import { decide, files, isUnsettled, removeFile, replacements, tables, withdraw } from './plan.ts';
+import { inPageWords } from './wording.ts';
 
 /** The words of the option --table, and their labels. */
 const KINDS = { vms: 'VMs', hosts: 'Hosts', roles: 'Cluster roles', nothing: 'Left out' };

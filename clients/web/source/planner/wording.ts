@@ -1,6 +1,6 @@
 // The simulator writes for the command line. This turns its options into the words of the page.
-import { FIELDS } from './fields';
-import type { Option } from './job';
+import { FIELDS } from './fields.ts';
+import type { Option } from './job.ts';
 
 /** The labels of the fields, and what stands for the other options in the page or in its report. */
 const LABELS = new Map([

@@ -1,8 +1,8 @@
 // The script of the planner's worker. The page stops a job by ending its worker.
-import { errorText } from '../format';
-import { Crash } from '../worker/module';
-import { Calculator } from './calculator';
-import type { Job, News } from './job';
+import { errorText } from '../format.ts';
+import { Crash } from '../worker/module.ts';
+import { Calculator } from './calculator.ts';
+import type { Job, News } from './job.ts';
 
 function tell(news: News): void {
   postMessage(news);

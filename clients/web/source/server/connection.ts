@@ -1,7 +1,7 @@
 // The Connection to `wsfcsim serve --http`, whose cluster other clients share.
-import type { Answer, Attempt, Clock, Completion, Connection, Frame, Source } from '../connection';
-import type { Query } from '../snapshot';
-import { demand, request } from './api';
+import type { Answer, Attempt, Clock, Completion, Connection, Frame, Source } from '../connection.ts';
+import type { Query } from '../snapshot.ts';
+import { demand, request } from './api.ts';
 
 /** RPC_S_SERVER_UNAVAILABLE: a client replaced the cluster during the wait. */
 const WAIT_ENDED = 1722;

@@ -1,5 +1,5 @@
 // After a long pause, a trainee may have left an open tab to the next one.
-import { askWhoIsThere } from './session';
+import { askWhoIsThere } from './session.ts';
 
 const LONG_PAUSE_MS = 15 * 60_000;
 

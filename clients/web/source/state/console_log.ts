@@ -1,7 +1,7 @@
 // The commands in the console, with their answers.
 import { signal } from '@preact/signals';
-import type { Answer } from '../connection';
-import { keep, recallList } from './storage';
+import type { Answer } from '../connection.ts';
+import { keep, recallList } from './storage.ts';
 
 const ENTRIES_SHOWN = 300;
 const ENTRIES_STORED = 40;

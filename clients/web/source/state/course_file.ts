@@ -1,9 +1,9 @@
 // One file with the submissions for several labs. sim/training/labs/course_submission.c reads it.
-import type { Attempt, Source } from '../connection';
-import { errorText } from '../format';
-import { isExam } from './exam';
-import { isSetAside, otherWork, savedWork, solvingAttempt, type Work } from './progress';
-import { hasHelp, linesOf } from './work_text';
+import type { Attempt, Source } from '../connection.ts';
+import { errorText } from '../format.ts';
+import { isExam } from './exam.ts';
+import { isSetAside, otherWork, savedWork, solvingAttempt, type Work } from './progress.ts';
+import { hasHelp, linesOf } from './work_text.ts';
 
 export function attemptOf({ name, text, solved }: Work): Attempt {
   return { lab: name, work: text, solved: solved === true };

@@ -1,5 +1,5 @@
 // Whether `wsfcsim lab page --exam` wrote this page. The storage needs to know before the page starts.
-import type { Contents } from '../connection';
+import type { Contents } from '../connection.ts';
 
 function readExam(): { name: string; title: string; labs: string[] } | undefined {
   try {

@@ -1,12 +1,12 @@
 // The files that a trainer has dropped, and their grades. Nothing of it is stored or sent.
 import { computed, signal } from '@preact/signals';
-import { errorText } from '../format';
-import { embedded, workerAddress } from '../worker/embedded';
-import type { Grades, GradingJob } from '../worker/grader';
-import { prepareFiles } from '../worker/sent_file';
-import { type ClassFile, type ClassFiles, droppedFiles, withFiles } from './class_files';
-import { isExam } from './exam';
-import { contents, dialog } from './session';
+import { errorText } from '../format.ts';
+import { embedded, workerAddress } from '../worker/embedded.ts';
+import type { Grades, GradingJob } from '../worker/grader.ts';
+import { prepareFiles } from '../worker/sent_file.ts';
+import { type ClassFile, type ClassFiles, droppedFiles, withFiles } from './class_files.ts';
+import { isExam } from './exam.ts';
+import { contents, dialog } from './session.ts';
 
 export const canGrade = computed(() => !isExam && !contents.value.server);
 const NO_FILES: ClassFiles = { files: [], replaced: [] };

@@ -1,6 +1,6 @@
 // The address of the page names the open lab, as in labs.html#lab=drain-before-a-reboot.
-import type { Source } from '../connection';
-import { succeeds } from './storage';
+import type { Source } from '../connection.ts';
+import { succeeds } from './storage.ts';
 
 export function linkedName(): string | undefined {
   return new URLSearchParams(location.hash.slice(1)).get('lab') ?? undefined;

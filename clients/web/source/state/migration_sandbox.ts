@@ -1,5 +1,5 @@
 // How the sandbox "Watch a live migration" begins.
-import type { Clock, Source } from '../connection';
+import type { Clock, Source } from '../connection.ts';
 
 export function isAboutMigration(source: Source | undefined): boolean {
   return source?.kind === 'scenario' && source.name === 'watch-a-migration';

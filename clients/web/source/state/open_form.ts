@@ -1,11 +1,11 @@
 // The dialog that a menu entry or a pencil has opened. The simulator supplies its fields and commands.
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { Answer } from '../connection';
-import type { Form } from '../snapshot';
-import { withCommandsToCome } from './commands_to_come';
-import { addEntry } from './console_log';
-import { formRequest, frame, problem, refresh } from './picture';
-import { departures, runForAnswer } from './session';
+import type { Answer } from '../connection.ts';
+import type { Form } from '../snapshot.ts';
+import { withCommandsToCome } from './commands_to_come.ts';
+import { addEntry } from './console_log.ts';
+import { formRequest, frame, problem, refresh } from './picture.ts';
+import { departures, runForAnswer } from './session.ts';
 
 export interface OpenForm {
   name: string;

@@ -1,7 +1,7 @@
 // Which panels are open, and which one is enlarged.
 import { batch, effect, type ReadonlySignal, signal } from '@preact/signals';
-import { entries } from './console_log';
-import { isText, keep, recallList } from './storage';
+import { entries } from './console_log.ts';
+import { isText, keep, recallList } from './storage.ts';
 
 function lowerThan(pixels: number): ReadonlySignal<boolean> {
   const query = matchMedia(`(min-width: 1001px) and (min-height: 481px) and (max-height: ${pixels - 1}px)`);

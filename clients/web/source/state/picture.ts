@@ -1,8 +1,8 @@
 // The latest frame of the simulator, with the events and marks that all frames so far brought.
 import { batch, computed, signal } from '@preact/signals';
-import type { Connection, Frame } from '../connection';
-import { errorText } from '../format';
-import type { ClusterEvent, Mark, ObjectName } from '../snapshot';
+import type { Connection, Frame } from '../connection.ts';
+import { errorText } from '../format.ts';
+import type { ClusterEvent, Mark, ObjectName } from '../snapshot.ts';
 
 const EVENTS_KEPT = 5000;
 const MARKS_KEPT_PER_OBJECT = 400;

@@ -1,8 +1,8 @@
 // Which labs are solved, and the work in each lab and sandbox.
 import { signal } from '@preact/signals';
-import type { Clock, Source } from '../connection';
-import { isText, keep, keptAt, keptKeys, recall, recallList, recallText } from './storage';
-import { digestOf } from './work_text';
+import type { Clock, Source } from '../connection.ts';
+import { isText, keep, keptAt, keptKeys, recall, recallList, recallText } from './storage.ts';
+import { digestOf } from './work_text.ts';
 
 /** The names of solved labs of the built-in course. They stay solved when a release changes them. */
 const ticks = signal(new Set(recallList('solved', isText)));

@@ -1,7 +1,7 @@
 // Saves the work of this tab. A lab or sandbox belongs to the tab that opened it last, and the others stop.
 // The last attempt that solved a lab is kept beside the current work, so that a restart cannot lose it.
-import type { Clock, Source } from '../connection';
-import { storeEntries } from './console_log';
+import type { Clock, Source } from '../connection.ts';
+import { storeEntries } from './console_log.ts';
 import {
   saveClock,
   savedAt,
@@ -11,9 +11,9 @@ import {
   setWorkAside,
   solvingKey,
   sourceKey,
-} from './progress';
-import { keep, recall } from './storage';
-import { commandsOf } from './work_text';
+} from './progress.ts';
+import { keep, recall } from './storage.ts';
+import { commandsOf } from './work_text.ts';
 
 const thisTab = Math.random();
 

@@ -1,15 +1,15 @@
 // What the trainee does: opens a lab or a sandbox, runs commands, and saves the results.
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
-import type { Answer, Attempt, Clock, Completion, Connection, Contents, Source } from '../connection';
-import { errorText } from '../format';
-import { commandsAreToCome, withCommandsToCome } from './commands_to_come';
-import { entries, recallEntries, RunningEntry } from './console_log';
-import { attemptOf } from './course_file';
-import { download } from './download';
-import { withExamLine } from './exam';
-import { linkedName, linkedSource, showLink } from './lab_link';
-import { FIRST_CLOCK, FIRST_LINE, isAboutMigration } from './migration_sandbox';
-import { frame, onlyWatches, problem, refresh, selection, watch } from './picture';
+import type { Answer, Attempt, Clock, Completion, Connection, Contents, Source } from '../connection.ts';
+import { errorText } from '../format.ts';
+import { commandsAreToCome, withCommandsToCome } from './commands_to_come.ts';
+import { entries, recallEntries, RunningEntry } from './console_log.ts';
+import { attemptOf } from './course_file.ts';
+import { download } from './download.ts';
+import { withExamLine } from './exam.ts';
+import { linkedName, linkedSource, showLink } from './lab_link.ts';
+import { FIRST_CLOCK, FIRST_LINE, isAboutMigration } from './migration_sandbox.ts';
+import { frame, onlyWatches, problem, refresh, selection, watch } from './picture.ts';
 import {
   type OtherWork,
   savedClock,
@@ -23,11 +23,11 @@ import {
   tick,
   unnoticedWork,
   type Work,
-} from './progress';
-import { beginSaving, discard, isInOtherTab, noteSolvingWork, store, takeOver } from './saving';
-import { askBeforeLeaving, keep, recallText, watchOtherTabs } from './storage';
-import { confirmWhoIsThere, doubtWhoIsThere, hasHandedIn, mustAskWhoIsThere, plainText } from './trainee';
-import { commandsOf, hasHelp, typedLinesOf } from './work_text';
+} from './progress.ts';
+import { beginSaving, discard, isInOtherTab, noteSolvingWork, store, takeOver } from './saving.ts';
+import { askBeforeLeaving, keep, recallText, watchOtherTabs } from './storage.ts';
+import { confirmWhoIsThere, doubtWhoIsThere, hasHandedIn, mustAskWhoIsThere, plainText } from './trainee.ts';
+import { commandsOf, hasHelp, typedLinesOf } from './work_text.ts';
 
 export const contents = signal<Contents>({ version: '', server: false, sources: [] });
 /** What was opened in this page. On a server, the cluster may have come from elsewhere. */

@@ -1,7 +1,7 @@
 // What the browser keeps between visits. The tab has a copy in its history entry, which survives a reload:
 // storage may be off or full, and Chromium at times gives a reloaded local file an empty one.
 import { signal } from '@preact/signals';
-import { exam } from './exam';
+import { exam } from './exam.ts';
 
 /** All local files share one storage. The courses have one store in it, and each examination has its own. */
 const PREFIX = exam === undefined ? 'wsfcsim:' : `wsfcsim-exam-${exam.name}:`;

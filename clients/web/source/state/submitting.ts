@@ -1,10 +1,10 @@
 // The files that a trainee hands in.
 import { computed, signal } from '@preact/signals';
-import { countText } from '../format';
-import { attemptOf, attemptsToSubmit, courseFile } from './course_file';
-import { download, fileName } from './download';
-import { frame, problem } from './picture';
-import type { Work } from './progress';
+import { countText } from '../format.ts';
+import { attemptOf, attemptsToSubmit, courseFile } from './course_file.ts';
+import { download, fileName } from './download.ts';
+import { frame, problem } from './picture.ts';
+import type { Work } from './progress.ts';
 import {
   afterCommands,
   askWhoIsThere,
@@ -17,8 +17,8 @@ import {
   saveRunningCommands,
   submission,
   submissionOf,
-} from './session';
-import { courseFileName, nameTrainee, noteHandedIn, type SavedFile } from './trainee';
+} from './session.ts';
+import { courseFileName, nameTrainee, noteHandedIn, type SavedFile } from './trainee.ts';
 
 /** The last file that was sent to the downloads. `content` says what it has. */
 export const submitted = signal<(SavedFile & { content: string }) | undefined>(undefined);

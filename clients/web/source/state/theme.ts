@@ -1,6 +1,6 @@
 // Light or dark: as the system says, until the user chooses.
 import { effect, signal } from '@preact/signals';
-import { keep, recallText } from './storage';
+import { keep, recallText } from './storage.ts';
 
 const system = matchMedia('(prefers-color-scheme: dark)');
 const chosen = (): string | undefined => recallText('theme');

@@ -4,12 +4,12 @@
 // Restart and Undo discard the current work in one lab. Nothing else is removed until it is in a file, and the
 // user has confirmed that the file has arrived. A page cannot see whether a download did.
 import { signal } from '@preact/signals';
-import type { Attempt } from '../connection';
-import { attemptOf, courseFile } from './course_file';
-import { isExam } from './exam';
-import { allWork, type Work } from './progress';
-import { clearStore, isReloaded, keep, recall, recallText } from './storage';
-import { commandsOf, digestOf, hasHelp, helpOf, typedLinesOf } from './work_text';
+import type { Attempt } from '../connection.ts';
+import { attemptOf, courseFile } from './course_file.ts';
+import { isExam } from './exam.ts';
+import { allWork, type Work } from './progress.ts';
+import { clearStore, isReloaded, keep, recall, recallText } from './storage.ts';
+import { commandsOf, digestOf, hasHelp, helpOf, typedLinesOf } from './work_text.ts';
 
 export function traineeName(): string | undefined {
   return recallText('trainee');

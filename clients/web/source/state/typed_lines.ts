@@ -1,10 +1,10 @@
 // Lines typed into the console. They run one after the other, and a few are for the page itself.
 import { signal } from '@preact/signals';
-import type { Source } from '../connection';
-import { withCommandsToCome } from './commands_to_come';
-import { addEntry, entries } from './console_log';
-import { focusSoon, showPanel } from './panels';
-import { frame } from './picture';
+import type { Source } from '../connection.ts';
+import { withCommandsToCome } from './commands_to_come.ts';
+import { addEntry, entries } from './console_log.ts';
+import { focusSoon, showPanel } from './panels.ts';
+import { frame } from './picture.ts';
 import {
   departures,
   dialog,
@@ -14,8 +14,8 @@ import {
   open,
   runTyped,
   saveScenario,
-} from './session';
-import { isText, keep, recallList } from './storage';
+} from './session.ts';
+import { isText, keep, recallList } from './storage.ts';
 
 const HISTORY_KEPT = 200;
 const PAGE_WORDS_HELP = 'The page also takes submit, next, save [NAME] and clear.';

@@ -1,9 +1,9 @@
 // Where the page shows the migration panel.
 import { computed, effect, untracked } from '@preact/signals';
-import { isAboutMigration } from './migration_sandbox';
-import { migrationPanel } from './panels';
-import { frame, select, selection } from './picture';
-import { currentLab, loading, opened } from './session';
+import { isAboutMigration } from './migration_sandbox.ts';
+import { migrationPanel } from './panels.ts';
+import { frame, select, selection } from './picture.ts';
+import { currentLab, loading, opened } from './session.ts';
 
 /** The sandbox that is about the panel. It shows the panel before the first migration. */
 export const isMigrationSandbox = computed(() => isAboutMigration(opened.value));

@@ -1,8 +1,8 @@
 // The Connection of the single file: the simulator runs in a worker, from the page's own content.
-import type { Connection } from '../connection';
-import { embedded, workerAddress } from './embedded';
-import type { Report } from './messages';
-import { Supervisor, type Thread } from './supervisor';
+import type { Connection } from '../connection.ts';
+import { embedded, workerAddress } from './embedded.ts';
+import type { Report } from './messages.ts';
+import { Supervisor, type Thread } from './supervisor.ts';
 
 function startWorker(address: string, receive: (report: Report) => void): Thread {
   const worker = new Worker(address);

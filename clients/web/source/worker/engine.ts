@@ -1,8 +1,8 @@
 // One instance of engine.wasm with one cluster. Its functions are in sim/browser/wasm/exports.c.
-import type { Attempt, Clock, Completion, Frame, Source } from '../connection';
-import type { Query } from '../snapshot';
-import type { TicketAnswer } from './messages';
-import { Refusal, WasmModule } from './module';
+import type { Attempt, Clock, Completion, Frame, Source } from '../connection.ts';
+import type { Query } from '../snapshot.ts';
+import type { TicketAnswer } from './messages.ts';
+import { Refusal, WasmModule } from './module.ts';
 
 const MODES = ['auto', 'running', 'paused'];
 const PACES = ['stands', 'follows', 'hurries'] as const;

@@ -1,8 +1,8 @@
 // An instance of engine.wasm that grades a class. Its functions are in tools/page_grader/grader_exports.c.
-import type { Source } from '../connection';
-import { decodeBase64 } from './embedded';
-import { WasmModule } from './module';
-import { readPart, type SentFile } from './sent_file';
+import type { Source } from '../connection.ts';
+import { decodeBase64 } from './embedded.ts';
+import { WasmModule } from './module.ts';
+import { readPart, type SentFile } from './sent_file.ts';
 
 export interface GradingJob {
   /** The base64 of engine.wasm. */
@@ -49,7 +49,9 @@ function kindOf([path, sent]: [string, SentFile]): 'lab' | 'order' | 'submission
 }
 
 export class Grader extends WasmModule {
-  constructor(private readonly job: GradingJob) {
+  private readonly job: GradingJob;
+
+  constructor(job: GradingJob) {
     const all = [...job.files, ...job.replaced.flat()];
     const read = (file: number, offset: number, address: number, size: number): number => {
       const part = partOf(all[file]?.[1], offset, size >>> 0);
@@ -66,6 +68,7 @@ export class Grader extends WasmModule {
       }
     };
     super(new WebAssembly.Module(decodeBase64(job.module)), { page: { read, guard, milliseconds: () => 0 } });
+    this.job = job;
   }
 
   /** A file that is added hides earlier ones of its path, so each set includes its own files. */

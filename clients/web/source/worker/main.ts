@@ -1,8 +1,8 @@
 // The script of the worker.
-import { errorText } from '../format';
-import { Grader, type GradingJob } from './grader';
-import type { Request } from './messages';
-import { Simulator } from './simulator';
+import { errorText } from '../format.ts';
+import { Grader, type GradingJob } from './grader.ts';
+import type { Request } from './messages.ts';
+import { Simulator } from './simulator.ts';
 
 const simulator = new Simulator((report) => {
   postMessage(report);

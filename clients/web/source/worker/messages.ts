@@ -1,6 +1,6 @@
 // The messages between the page and its worker.
-import type { Answer, Attempt, Clock, Source } from '../connection';
-import type { Query } from '../snapshot';
+import type { Answer, Attempt, Clock, Source } from '../connection.ts';
+import type { Query } from '../snapshot.ts';
 
 export type Call =
   /** `module` is the base64 of engine.wasm. Frames get generations above `generation`. */

@@ -1,10 +1,10 @@
 // The worker's side: it answers requests, and lets time pass between them.
-import type { Frame, Source } from '../connection';
-import type { Query } from '../snapshot';
-import { decodeBase64 } from './embedded';
-import { Engine } from './engine';
-import { Crash, Refusal } from './module';
-import type { Call, Report, Request } from './messages';
+import type { Frame, Source } from '../connection.ts';
+import type { Query } from '../snapshot.ts';
+import { decodeBase64 } from './embedded.ts';
+import { Engine } from './engine.ts';
+import { Crash, Refusal } from './module.ts';
+import type { Call, Report, Request } from './messages.ts';
 
 const TICK_MILLISECONDS = 20;
 
@@ -18,8 +18,11 @@ export class Simulator {
   /** Each engine counts generations from 1, but the page must never see a number again. */
   private generationBase = 0;
   private lastGeneration = 0;
+  private readonly send: (report: Report) => void;
 
-  constructor(private readonly send: (report: Report) => void) {}
+  constructor(send: (report: Report) => void) {
+    this.send = send;
+  }
 
   receive({ id, call }: Request): void {
     this.report(id, () => this.carryOut(id, call));

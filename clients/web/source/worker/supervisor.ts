@@ -1,8 +1,8 @@
 // The page's side: a Connection that replaces its worker, and replays the work, if the worker fails.
-import type { Answer, Attempt, Clock, Completion, Connection, Frame, Source } from '../connection';
-import type { Query } from '../snapshot';
-import { indexOfByte } from './engine';
-import type { Call, Report, Request } from './messages';
+import type { Answer, Attempt, Clock, Completion, Connection, Frame, Source } from '../connection.ts';
+import type { Query } from '../snapshot.ts';
+import { indexOfByte } from './engine.ts';
+import type { Call, Report, Request } from './messages.ts';
 
 export interface Thread {
   post(request: Request): void;
@@ -51,11 +51,15 @@ export class Supervisor implements Connection {
   /** The sentence with which the next frame fails. */
   private notice?: string;
 
-  constructor(
-    private readonly startThread: StartThread,
-    private readonly module: string,
-    private readonly patience = PATIENCE,
-  ) {}
+  private readonly startThread: StartThread;
+  private readonly module: string;
+  private readonly patience: Patience;
+
+  constructor(startThread: StartThread, module: string, patience = PATIENCE) {
+    this.startThread = startThread;
+    this.module = module;
+    this.patience = patience;
+  }
 
   async start(): Promise<void> {
     const thread = this.startThread((report) => {

@@ -5,8 +5,8 @@ import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Connection, Frame, Source } from '../../source/connection';
-import { connectToServer } from '../../source/server/connection';
+import type { Connection, Frame, Source } from '../../source/connection.ts';
+import { connectToServer } from '../../source/server/connection.ts';
 
 const LAB: Source = {
   kind: 'lab',

@@ -1,7 +1,7 @@
 // Like source/worker/main.ts, for a thread of Node.js. Some lines make it fail on purpose.
 import { parentPort } from 'node:worker_threads';
-import type { Request } from '../../source/worker/messages';
-import { Simulator } from '../../source/worker/simulator';
+import type { Request } from '../../source/worker/messages.ts';
+import { Simulator } from '../../source/worker/simulator.ts';
 
 const simulator = new Simulator((report) => parentPort?.postMessage(report));
 

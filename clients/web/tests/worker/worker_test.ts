@@ -6,9 +6,9 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
-import type { Frame, Source } from '../../source/connection';
-import { Engine } from '../../source/worker/engine';
-import { Supervisor } from '../../source/worker/supervisor';
+import type { Frame, Source } from '../../source/connection.ts';
+import { Engine } from '../../source/worker/engine.ts';
+import { Supervisor } from '../../source/worker/supervisor.ts';
 
 const root = process.env.WSFCSIM_ROOT ?? '';
 const wasm = readFileSync(join(root, 'build/web/engine.wasm'));
@@ -48,7 +48,7 @@ function cluster(nodes: number, vms: number): Source {
 async function connected(action: (connection: Supervisor) => Promise<void>, beats = 2000): Promise<void> {
   const connection = new Supervisor(
     (receive) => {
-      const worker = new Worker(new URL('thread.mjs', import.meta.url)).on('message', receive);
+      const worker = new Worker(new URL('thread.ts', import.meta.url)).on('message', receive);
       return { post: worker.postMessage.bind(worker), stop: () => void worker.terminate() };
     },
     wasm.toString('base64'),
