@@ -210,7 +210,7 @@ set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_ARCHITECTURE all)
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_DEPENDS "wsfcsim (>= ${PROJECT_VERSION})")
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_PACKAGE_RECOMMENDS libfaketime) # the fast clock of a rehearsed program
 set(CPACK_DEBIAN_WSFCSIM-POWERSHELL_DESCRIPTION "This package contains the modules FailoverClusters, Hyper-V and
-ClusterAwareUpdating for PowerShell 7.4 and later, which is not in Debian.
+ClusterAwareUpdating for PowerShell 7.6 and later, which is not in Debian.
 The command 'wsfcsim powershell' starts a session with them. wsfcsim-ssh and wsfcsim-pwsh
 let Ansible and other remote tools run commands on simulated hosts.")
 set(CPACK_INSTALL_SCRIPTS ${PROJECT_SOURCE_DIR}/packaging/package_tools.cmake ${PROJECT_SOURCE_DIR}/packaging/package_web.cmake)

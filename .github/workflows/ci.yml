@@ -20,27 +20,32 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: debian:12 # the tests build libraries from its source packages
-      options: --init --privileged # they wait for orphaned processes, and make sandboxes and bare systems
+      # They wait for orphaned processes, and make sandboxes and bare systems.  A sandbox keeps its overlays in /tmp,
+      # so that folder must not be on the container's own overlay.
+      options: --init --privileged --volume /tmp
     timeout-minutes: ${{ inputs.level == 'release' && 360 || 90 }}
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git libatomic1 libicu72
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # some tests compare with released versions
       - run: git config --global --add safe.directory "$PWD" # the checkout belongs to the runner's user
-      - uses: actions/setup-dotnet@v5 # for Pester and the linters of C#
+      - uses: actions/setup-dotnet@v6 # for Pester and the linters of C#
         with:
           dotnet-version: 11.0.x
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: mamba-org/setup-micromamba@v3 # for PowerShell and ruff
-      - run: tools/test --${{ inputs.level || 'full' }}
+      - run: tools/test --${{ inputs.level || 'full' }} | tee "$RUNNER_TEMP/results"
+        shell: bash # fails if a command of the pipeline fails
         # A job that reaches its own limit is canceled, and would upload nothing.
         timeout-minutes: ${{ inputs.level == 'release' && 340 || 80 }}
         env:
           WSFCSIM_WERROR: 1
-      - uses: actions/upload-artifact@v6
+      - name: No test of the sandbox was skipped
+        run: test -s "$RUNNER_TEMP/results" && ! grep '^SKIPPED .*sandbox' "$RUNNER_TEMP/results"
+      - uses: actions/upload-artifact@v7
         if: ${{ failure() }}
         with:
           name: failures
@@ -53,8 +58,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5 # for Pester
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6 # for Pester
         with:
           dotnet-version: 11.0.x
       - uses: mamba-org/setup-micromamba@v3
@@ -83,8 +88,8 @@ jobs:
     timeout-minutes: 45
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends libatomic1 # for Node.js
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: sh tests/manual/follow_readme.sh
@@ -95,7 +100,7 @@ jobs:
     container: ubuntu:26.04
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db lab.db
 
   windows-package:
@@ -104,12 +109,12 @@ jobs:
     timeout-minutes: 45
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git libatomic1
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: packaging/windows_package.sh
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: windows
           path: build/wsfcsim-*-windows-x64.zip
@@ -123,8 +128,8 @@ jobs:
       run:
         shell: bash # stops at the first command that fails
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v7
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           name: windows
       - name: Unpack
@@ -167,7 +172,7 @@ jobs:
       run:
         shell: powershell
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
           name: windows
       - id: unpack
@@ -223,7 +228,7 @@ jobs:
           }
           $rows = $steps.PSObject.Properties | ForEach-Object { "| $($_.Name) | $($_.Value.outcome) |" }
           @("**$answer**", '', '| step | outcome |', '|---|---|') + $rows | Add-Content $env:GITHUB_STEP_SUMMARY
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: ${{ always() }}
         with:
           name: real-cluster-${{ matrix.server }}
@@ -233,7 +238,7 @@ jobs:
     runs-on: macos-15 # it has Homebrew and PowerShell
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db lab.db
       - run: tools/test
       - run: tools/wsfcsim powershell -- -Command 'Get-ClusterGroup SQL01'

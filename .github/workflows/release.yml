@@ -15,11 +15,11 @@ jobs:
     timeout-minutes: 45
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl dpkg-dev file git libatomic1 libicu72
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
-      - uses: actions/setup-dotnet@v5 # compiles the PowerShell modules
+      - uses: actions/setup-dotnet@v6 # compiles the PowerShell modules
         with:
           dotnet-version: 11.0.x
       - name: The tag is the version
@@ -32,7 +32,7 @@ jobs:
           cp build/release/*.deb release/
           tools/wsfcsim lab page --out release/labs.html
           tools/wsfcsim whatif --page release/planner.html
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: release
@@ -44,12 +44,12 @@ jobs:
     timeout-minutes: 45
     steps:
       - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git libatomic1
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: packaging/windows_package.sh
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: windows
           path: build/wsfcsim-*-windows-x64.zip
@@ -65,8 +65,8 @@ jobs:
     env:
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/download-artifact@v7
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           path: release
           merge-multiple: true

@@ -3,6 +3,6 @@
 if (($env:WSFCSIM_REHEARSAL -or $env:WSFCSIM_NEEDS_CLUSTER) -and -not ${function:Restart-Computer}) {
     [System.Console]::Error.WriteLine(
         "wsfcsim: the script was not started, because PowerShell $($PSVersionTable.PSVersion) could not import " +
-        "the modules in $PSScriptRoot. They need 7.4 or later, and a complete installation. $($Error[-1])")
+        "the modules in $PSScriptRoot. They need 7.6 or later, and a complete installation. $($Error[-1])")
     [System.Environment]::Exit(2)
 }

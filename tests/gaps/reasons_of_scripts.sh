@@ -81,7 +81,7 @@ report() {
     \$result.Tests | ForEach-Object { \"\$(\$_.Result): \$(\$_.Name)\" }"
 }
 for version in 5.0 6.0; do
-  [ "$version" = 5.0 ] || pester=$(sh "$root/tools/build/pester" "$tools" 6.2.0) || { echo "not tested: Pester 6: $pester" && break; }
+  [ "$version" = 5.0 ] || pester=$(sh "$root/tools/build/pester" "$tools" 6.3.1) || { echo "not tested: Pester 6: $pester" && break; }
   expect 1 'the run fails' report "$pester" "$version"
   cp out results
   expect 0 '^5$' grep -c '^Failed: fails' results

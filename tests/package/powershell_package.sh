@@ -1,6 +1,6 @@
 #!/bin/sh
-# Runs the Pester tests against the files of the package wsfcsim-powershell.  Its assembly is built by the .NET SDK
-# for .NET 8, whereas a checkout's is built by PowerShell.  Exits with 77 and the reason if a tool is missing.
+# Runs the Pester tests against the files of the package wsfcsim-powershell.  Its assembly is built by the .NET SDK,
+# whereas a checkout's is built by PowerShell.  Exits with 77 and the reason if a tool is missing.
 # Usage: powershell_package.sh BUILD ROOT WORK [TEST_FILE...]
 set -eu
 build=$1 root=$2 work=$3

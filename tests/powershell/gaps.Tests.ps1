@@ -43,11 +43,6 @@ Describe 'The record of gaps' {
         @{ block = { foreach ($name in 'Name', 'Groups') { $vm.$name } }; gap = 'property VirtualMachine.Groups' }
         @{ block = { Import-Module ActiveDirectory, NotOfWindows -ErrorAction Ignore }; gap = 'module ActiveDirectory' }
         @{ block = { Set-Content $TestDrive/a.ps1 '#Requires -Modules DnsServer'; & $TestDrive/a.ps1 }; gap = 'module DnsServer' }
-        @{ block = { # the exception of PowerShell 7.4
-                $arguments = 'a.ps1', [Collections.ObjectModel.Collection[string]]@('DhcpServer'), 'ScriptRequiresMissingModules', $false
-                $create = [Management.Automation.ScriptRequiresException].GetConstructors('Instance, NonPublic').Where{ "$_" -like '*Boolean)' }
-                [Runtime.ExceptionServices.ExceptionDispatchInfo]::Throw($create[0].Invoke($arguments))
-            }; gap = 'module DhcpServer' }
         @{ block = { Test-Path HKLM:\Cluster }; gap = 'path HKLM:\Cluster' }
         @{ block = { Get-CimInstance Win32_PageFileUsage }; gap = 'class Win32_PageFileUsage' }
         @{ block = { Get-CimInstance MSFT_SmbShare -Namespace root/Microsoft/Windows/SMB }; gap = 'class MSFT_SmbShare' }

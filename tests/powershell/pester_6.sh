@@ -5,7 +5,7 @@
 set -u
 build=$1 root=$2 work=$3
 pwsh=$(sh "$root/tools/build/pwsh" "$work") || { echo "$pwsh"; exit 77; }
-pester=$(sh "$root/tools/build/pester" "$work" 6.2.0) || { echo "$pester"; exit 77; }
+pester=$(sh "$root/tools/build/pester" "$work" 6.3.1) || { echo "$pester"; exit 77; }
 PATH=$build:$(dirname "$pwsh"):$PATH
 export WSFCSIM_LIBRARY="$build/libclusapi.so.0" PSModulePath="$root/clients/powershell:$pester" XDG_CACHE_HOME="$work/cache" NO_COLOR=1
 rm -rf "$work/pester-6" && mkdir "$work/pester-6" && cd "$work/pester-6" || exit 2

@@ -207,7 +207,7 @@ const struct subcommand powershell_subcommand = {
     .name = "powershell",
     .summary = "Start PowerShell on a simulated cluster",
     .usages = {"[FILE] [OPTIONS] [-- ARGUMENTS...]"},
-    .description = "Starts PowerShell 7.4 or later (pwsh) with the modules FailoverClusters, "
+    .description = "Starts PowerShell 7.6 or later (pwsh) with the modules FailoverClusters, "
                    "Hyper-V and Wsfcsim, on the cluster that the scenario FILE builds, or on that "
                    "of 'wsfcsim serve'. ARGUMENTS are passed to pwsh. The session runs in a "
                    "sandbox, which has no network. At its end, new files and appended text are "

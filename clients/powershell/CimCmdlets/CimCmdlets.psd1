@@ -4,7 +4,7 @@
     GUID = 'd27fcecc-2dd9-4e61-a02f-a2cb6967da76'
     Author = 'the wsfcsim project'
     Description = 'The commands of the module CimCmdlets that simulated hosts have'
-    PowerShellVersion = '7.4'
+    PowerShellVersion = '7.6'
     FunctionsToExport = @()
     AliasesToExport = @()
     CmdletsToExport = @(

@@ -7,7 +7,7 @@
     CompanyName = 'wsfcsim'
     Copyright = 'Apache-2.0'
     Description = 'Failover cluster cmdlets on a simulated cluster'
-    PowerShellVersion = '7.4'
+    PowerShellVersion = '7.6'
     CompatiblePSEditions = 'Core'
     FormatsToProcess = 'FailoverClusters.Format.ps1xml'
     FunctionsToExport = @()

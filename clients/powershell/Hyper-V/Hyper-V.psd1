@@ -7,7 +7,7 @@
     CompanyName = 'wsfcsim'
     Copyright = 'Apache-2.0'
     Description = 'Hyper-V cmdlets on the hosts of a simulated cluster'
-    PowerShellVersion = '7.4'
+    PowerShellVersion = '7.6'
     CompatiblePSEditions = 'Core'
     FormatsToProcess = 'Hyper-V.Format.ps1xml'
     FunctionsToExport = @()

@@ -4,7 +4,7 @@
     GUID = '390dbec8-7617-4fb4-8553-407ca6f94e2c'
     Author = 'the wsfcsim project'
     Description = 'A stand-in for the module PSWindowsUpdate on simulated hosts'
-    PowerShellVersion = '7.4'
+    PowerShellVersion = '7.6'
     CmdletsToExport = @()
     FunctionsToExport = @(
         'Get-WindowsUpdate', 'Get-WURebootStatus', 'Add-WUServiceManager', 'Clear-WUJob', 'Enable-WURemoting'

@@ -4,7 +4,7 @@
     GUID = 'c2d665d4-d474-400b-b941-e8be5364b07d'
     Author = 'the wsfcsim project'
     Description = 'The commands of the module Storage that simulated hosts have'
-    PowerShellVersion = '7.4'
+    PowerShellVersion = '7.6'
     FunctionsToExport = @()
     AliasesToExport = @()
     CmdletsToExport = @(

@@ -4,7 +4,7 @@
     GUID = '8d86e193-21a5-47ff-a5d1-be20ceadfa6d'
     Author = 'the wsfcsim project'
     Description = 'The commands of the module StorageQoS that simulated hosts have'
-    PowerShellVersion = '7.4'
+    PowerShellVersion = '7.6'
     FunctionsToExport = @()
     AliasesToExport = @()
     CmdletsToExport = @(

@@ -6,7 +6,7 @@
     CompanyName = 'wsfcsim'
     Copyright = 'Apache-2.0'
     Description = 'Controls the hosts, faults and clock of a simulated cluster'
-    PowerShellVersion = '7.4'
+    PowerShellVersion = '7.6'
     CompatiblePSEditions = 'Core'
     FormatsToProcess = 'Wsfcsim.Format.ps1xml', '../FailoverClusters/FailoverClusters.Format.ps1xml'
     FunctionsToExport = @(

@@ -5,7 +5,7 @@
 #include "sim/text/string_list.h"
 
 #define POWERSHELL_MISSING                                                                         \
-  "there is no pwsh in PATH; install PowerShell 7.4 or later "                                     \
+  "there is no pwsh in PATH; install PowerShell 7.6 or later "                                     \
   "(https://learn.microsoft.com/powershell/scripting/install/installing-powershell)"
 #define POWERSHELL_MODULES_MISSING                                                                 \
   "the modules are missing; install the package wsfcsim-powershell, or run tools/wsfcsim in a "    \

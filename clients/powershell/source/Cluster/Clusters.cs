@@ -53,8 +53,8 @@ namespace Wsfcsim
         }
 
         /// <summary>
-        /// Writes one log file for each node. Simulated nodes have no file system, so -Destination defaults to the
-        /// current folder.
+        /// Writes one log file for each node. Without -Destination, the copies go to the current folder
+        /// (docs/fidelity/cmdlets.md "cluster-log").
         /// </summary>
         internal static void GetLog(ClusterCmdlet cmdlet)
         {

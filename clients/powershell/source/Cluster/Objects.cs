@@ -64,7 +64,7 @@ namespace Wsfcsim
             }
             List<string> asked = cmdlet.Texts("Name");
             if (cmdlet.Input is T || cmdlet.Input is string)
-                asked = new List<string> { cmdlet.Input as string ?? Lines.Escape(cmdlet.Input.ToString()) };
+                asked = new List<string> { cmdlet.Input as string ?? WildcardPattern.Escape(cmdlet.Input.ToString()) };
             ClusterHandle.Greet(cluster);
             // A node that no longer exists would otherwise look like one that owns nothing.
             if (cmdlet.Input is ClusterObject relative and not T)

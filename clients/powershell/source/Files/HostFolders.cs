@@ -168,7 +168,7 @@ namespace Wsfcsim
             if (parts.Length < 3)
                 return null;
             string owner = parts[1],
-                name = Uri.UnescapeDataString(owner.Substring(owner.IndexOf('-') + 1)),
+                name = Uri.UnescapeDataString(owner.AsSpan(owner.IndexOf('-') + 1)),
                 rest = string.Concat(parts.Skip(3).Select(part => '\\' + part));
             if (owner.StartsWith(SharePrefix, StringComparison.Ordinal))
                 return $@"\\{name}\{parts[2]}{rest}";

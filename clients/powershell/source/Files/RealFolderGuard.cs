@@ -74,7 +74,7 @@ namespace Wsfcsim
                 .Any(drive =>
                     path.StartsWith(drive.Name + ":", StringComparison.OrdinalIgnoreCase)
                     && !HostFolders.IsIn(drive.Root, HostFolders.Root)
-                ) && session.InvokeProvider.Item.IsContainer(isLiteral ? Lines.Escape(path) : path);
+                ) && session.InvokeProvider.Item.IsContainer(isLiteral ? WildcardPattern.Escape(path) : path);
 
         private static string NameOf(FileSystemInfo item) => item.FullName.TrimEnd('/');
 

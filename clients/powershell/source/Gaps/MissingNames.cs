@@ -140,8 +140,6 @@ namespace Wsfcsim
                     // #Requires, "using module" and RequiredModules name the module in their messages.
                     foreach (Match quoted in Regex.Matches(exception.Message, @"(?<=[mM]odules?\b[^']*')[\w.]+(?=')"))
                         RecordModule(quoted.Value);
-                    if (exception is ScriptRequiresException required) // PowerShell 7.4 lists them here, unquoted
-                        required.MissingPSSnapIns.ToList().ForEach(RecordModule);
                     break;
                 case MethodInvocationException { InnerException: PlatformNotSupportedException cause }:
                     Gaps.Record(GapKind.Feature, ".NET " + cause.TargetSite?.DeclaringType?.FullName);

@@ -39,7 +39,14 @@ namespace Wsfcsim
         private static void Write(ClusterCmdlet cmdlet, VirtualMachine vm, string host, bool withStorage, string? path)
         {
             string line = withStorage ? "Compare-VM -IncludeStorage" : "Compare-VM";
-            Answer answer = Lines.Send(cmdlet, line, "-Name", Lines.Escape(vm.MachineName), "-DestinationHost", host);
+            Answer answer = Lines.Send(
+                cmdlet,
+                line,
+                "-Name",
+                WildcardPattern.Escape(vm.MachineName),
+                "-DestinationHost",
+                host
+            );
             var errors = answer.Values.Select(finding => new VMCompatibilityError
             {
                 Message = finding.Text("Message"),

@@ -28,7 +28,7 @@ namespace Wsfcsim
                 );
 
         private static Record Read(ClusterCmdlet cmdlet, VirtualMachine vm) =>
-            Lines.Send(cmdlet, "Get-VMFirmware", "-VMName", Lines.Escape(vm.MachineName)).Values[0];
+            Lines.Send(cmdlet, "Get-VMFirmware", "-VMName", WildcardPattern.Escape(vm.MachineName)).Values[0];
 
         /// <summary>The devices that the stored order names come first.</summary>
         private static List<(string Key, object Device)> Devices(VirtualMachine vm, Record firmware)

@@ -28,7 +28,7 @@ namespace Wsfcsim
                 cmdlet.Each(Lines.Items(cmdlet.Value<object>("VMSwitch")).Cast<VMSwitch>(), one =>
                 {
                     if (Hosts.Admit(cmdlet, one.ComputerName))
-                        RunOn(cmdlet, one.ComputerName, Lines.Escape(one.Name));
+                        RunOn(cmdlet, one.ComputerName, WildcardPattern.Escape(one.Name));
                 });
             else
                 cmdlet.Each(Hosts.Named(cmdlet), host => RunOn(cmdlet, host, cmdlet.Value<string>("Name") ?? "*"));
@@ -39,7 +39,7 @@ namespace Wsfcsim
         {
             void ChangeMatching(string host, string name) =>
                 cmdlet.Each(Lines.Send(cmdlet, "Get-VMSwitch", "-ComputerName", host, "-Name", name).Values, row =>
-                    RunOn(cmdlet, host, Lines.Escape(row.Text("Name")))
+                    RunOn(cmdlet, host, WildcardPattern.Escape(row.Text("Name")))
                 );
 
             if (cmdlet.Texts("Name") is List<string> names)

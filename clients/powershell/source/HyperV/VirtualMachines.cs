@@ -196,7 +196,7 @@ namespace Wsfcsim
 
         // The component's name for its VM is out of date if the VM was renamed.
         internal static VirtualMachine OwnerOf(IVMComponent component) =>
-            new[] { Lines.Escape(component.VMName), "*" }
+            new[] { WildcardPattern.Escape(component.VMName), "*" }
                 .SelectMany(name => Read("Name", name))
                 .FirstOrDefault(vm => vm.Id == component.VMId)
             ?? throw Missing(component.VMName);

@@ -133,7 +133,7 @@ namespace Wsfcsim
         private static string OutputNoun(ClusterCmdlet cmdlet) => "Cluster" + cmdlet.OutputName.Split('_').Last();
 
         private static List<object> ReadBack(ClusterCmdlet cmdlet, string? name) =>
-            (cmdlet.Texts("Name") ?? new List<string> { name == null ? "*" : Lines.Escape(name) })
+            (cmdlet.Texts("Name") ?? new List<string> { name == null ? "*" : WildcardPattern.Escape(name) })
                 .SelectMany(one => Read(cmdlet, $"Get-{OutputNoun(cmdlet)} -Name {Lines.Quote(one)}"))
                 .ToList();
     }

@@ -17,11 +17,8 @@ namespace Wsfcsim
         /// <summary>Quotes text as one word. The scenario language reads quotes as PowerShell does.</summary>
         internal static string Quote(string text) => $"'{CodeGeneration.EscapeSingleQuotedStringContent(text)}'";
 
-        /// <summary>The pattern that matches only this name. WildcardPattern.Escape misses backticks in 7.4.</summary>
-        internal static string Escape(string name) => Regex.Replace(name, @"[*?\[\]`]", "`$0");
-
         /// <summary>Quotes a name for a parameter that takes wildcards.</summary>
-        internal static string Exact(string name) => Quote(Escape(name));
+        internal static string Exact(string name) => Quote(WildcardPattern.Escape(name));
 
         /// <summary>Runs a scenario command with pairs of parameter name and value. Throws the first error.</summary>
         internal static Answer Send(ClusterCmdlet cmdlet, string name, params string[] arguments)

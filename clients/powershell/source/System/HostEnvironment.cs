@@ -24,6 +24,7 @@ namespace Wsfcsim.Windows
         public static HostOperatingSystem OSVersion => new HostOperatingSystem();
 
         public static string CommandLine => Environment.CommandLine;
+        public static Environment.ProcessCpuUsage CpuUsage => Environment.CpuUsage;
         public static int CurrentManagedThreadId => Environment.CurrentManagedThreadId;
         public static bool HasShutdownStarted => Environment.HasShutdownStarted;
         public static bool Is64BitOperatingSystem => Environment.Is64BitOperatingSystem;
@@ -52,9 +53,6 @@ namespace Wsfcsim.Windows
             get => Environment.ExitCode;
             set => Environment.ExitCode = value;
         }
-
-        // This is newer than .NET 8, for which the package is built.
-        public static object? CpuUsage => typeof(Environment).GetProperty(nameof(CpuUsage))?.GetValue(null);
 
         public static void Exit(int code) => Environment.Exit(code);
 

@@ -175,7 +175,10 @@ namespace Wsfcsim
             if (verb is not ("start" or "stop") || words.Count == 0)
                 return NotModelled($"net {verb}".Trim());
             string host = Lines.Quote(Library.Computer);
-            Record service = HostServices.Read(Library.Computer, Lines.Escape(words.Dequeue())).OrThrow().Values[0];
+            Record service = HostServices
+                .Read(Library.Computer, WildcardPattern.Escape(words.Dequeue()))
+                .OrThrow()
+                .Values[0];
             string name = service.Text("Name"),
                 title = service.Text("DisplayName");
             List<string> options = words.Select(word => OptionOf(word) ?? word).Where(one => one != "y").ToList();

@@ -5,7 +5,7 @@ jobs:
   test:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: OWNER/wsfcsim@v0.13.0
       - run: sudo apt-get install -y cmake pkg-config libcriterion-dev
       - run: cmake -B build
