@@ -85,5 +85,5 @@ jobs:
       - name: Publish the files
         run: |
           (cd release && sha256sum -- * >../SHA256SUMS)
-          sed '/^ -- /,$d' packaging/changelog >notes # the newest entry
+          sed '/^ -- /,$d' packaging/changelog >notes
           gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file notes SHA256SUMS release/*

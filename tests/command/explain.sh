@@ -25,14 +25,14 @@ tells() {
 at_most() { [ "$(wc -l <out)" -le "$1" ] || fail "expected at most $1 lines, not $(wc -l <out)"; }
 fits() { ! LC_ALL=C grep -E '^[ -~]{101,}$' out || fail 'a line has more than 100 columns'; }
 
-# --- the README shows the whole output of its first command ---
+# --- the README shows the output of its first command, from the control code on ---
 expect 0 '' grep -qx 'tools/wsfcsim run scenarios/start-here/live-migration.scn --explain --db lab.db' "$root/README.md"
 awk '/^```text/ { inside = 1; next } /^(\$ |```)/ && inside { exit } inside' "$root/README.md" >readme
 tells 0 "$live" --db lab.db <<'END'
 CLUSCTL_RESOURCE_VM_START_MIGRATION
 [VmState 2 Enabled, MigrationState 1 Setup]
 END
-diff readme out || fail 'the README differs from the output'
+{ echo ... && sed -n '/> control /,$p' out; } | diff readme - || fail 'the README differs from the output'
 at_most 30
 fits
 sed -n 's/^\$ \(sqlite3 \)/\1/p' "$root/README.md" | sh >queried

@@ -54,18 +54,18 @@ expect 2 'damaged' page class --out new.html
 install_parts "$version"
 
 # The built-in course.  Its labs and sandboxes run without a warning.
-expect 0 '^Wrote course.html: [0-9]+ labs and 7 sandboxes' page --out course.html
+expect 0 '^Wrote course.html: [0-9]+ labs and 7 practice clusters' page --out course.html
 cp out message
 expect 1 '' grep warning message
 expect 0 "^$(xargs <"$root/scenarios/labs/course.txt") sandbox watch-a-migration four-nodes two-sites spaces-direct bare-hosts sixteen-hosts\$" sources course.html name
-expect 0 ' labs and 7 sandboxes' page class/move.scn "$root/scenarios/labs" --out both.html
+expect 0 ' labs and 7 practice clusters' page class/move.scn "$root/scenarios/labs" --out both.html
 
 # A trainer's folder, with files from Windows.
 printf 'zz-first\r\nmove\r\n' >class/course.txt
 sed '1d; s/$/\r/' class/move.scn | iconv -f UTF-8 -t UTF-16 >class/zz-first.scn
 printf 'title "Gr\374\337e"\r\n' >>class/course.txt
 printf 'include cluster.scn\nGet-ClusterLog -Destination .\n' >'class/with a log.scn'
-expect 0 '2 labs and 2 sandboxes' page class --out class.html
+expect 0 '2 labs and 2 practice clusters' page class --out class.html
 expect 0 '^zz-first move sandbox with a log$' sources class.html name
 expect 0 '"title": ?"Grüße"' cat contents.json
 expect 0 ' </script><!-- <script> & Grüße ' sources class.html title
@@ -80,11 +80,11 @@ expect 0 '' page class --no-solutions --out again.html
 expect 1 '' grep Move-Cluster again.html
 expect 0 'check group APP OwnerNode HV2' sources again.html text
 printf 'include class/cluster.scn\nhint "early"\ncheck node HV1 State Up\n' >checked.scn
-expect 0 '2 labs and 3 sandboxes' page class checked.scn --exam --out again.html
+expect 0 '2 labs and 3 practice clusters' page class checked.scn --exam --out again.html
 expect 1 '' grep -E 'Move-Cluster|check (group|node)|early' again.html
 expect 0 '^\[\{"text":"APP is on HV2","kind":"goal"\}\] ' sources again.html goals
 cp class/cluster.scn sandbox.scn
-expect 0 '0 labs and 2 sandboxes' page class/cluster.scn sandbox.scn --out again.html
+expect 0 '0 labs and 2 practice clusters' page class/cluster.scn sandbox.scn --out again.html
 expect 0 '^sandbox cluster$' sources again.html name
 
 # Mistakes.

@@ -101,7 +101,7 @@ static bool is_same_output(const char *output, const char *scenario_output) {
 }
 
 /* A scenario takes piped VMs in the order of their creation, and PowerShell as they come.  The
- * others are in "Differences from scenarios" of docs/testing/powershell.md. */
+ * others are in "Differences from scenarios" of docs/fidelity/scenarios.md. */
 static bool has_another_effect(const char *text, const char *scenario_output) {
   return strstr(text, "| Get-VM | Stop-VM") != NULL ||
          (strncmp(text, "Move-VM ", strlen("Move-VM ")) == 0 &&

@@ -1,4 +1,4 @@
-"""What downtime_witness.c saw of each VM, and the downtime that follows from the rules in docs/database.md."""
+"""What downtime_witness.c saw of each VM, and the downtime that follows from the rules in docs/checks.md."""
 
 import subprocess
 from collections import namedtuple

@@ -1,5 +1,5 @@
 #!/bin/sh
-# The five rules of docs/planning/inventories.md, and the options that answer their six questions.
+# The five rules of docs/planning/import-rules.md, and the options that answer their six questions.
 # Usage: list_rules.sh WSFCSIM ROOT WORK
 set -u
 # shellcheck source=tests/estate/inventory_checks.sh

@@ -49,7 +49,7 @@ follow() {
 for page in "$@"; do
   if [ "${page##*/}" = sandbox.md ] && sandbox_problem wsfcsim; then exit 77; fi
   cd / && rm -rf "$work" && mkdir -p "$work" && cd "$work" || exit 2
-  if [ "${page##*/}" = README.md ] || [ "$page" = "$examples/docs/planning/what-if.md" ]; then # it is read in a checkout
+  if grep -q '^\$ tools/wsfcsim ' "$page"; then # it is read in a checkout
     mkdir tools && ln -s "$(command -v wsfcsim)" tools/ && ln -s "$examples/scenarios" "$examples/studies" "$examples/tests" .
   fi
   awk -f "$here/transcript.awk" "$page" >.script

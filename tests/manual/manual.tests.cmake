@@ -1,12 +1,12 @@
 add_test(NAME manual_pages COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/pages.sh ${PROJECT_SOURCE_DIR})
 # Pages that need PowerShell are followed by tests/powershell/tutorials.Tests.ps1.
-set(pages scenarios database output-files
-  testing/assertions testing/explore testing/real-cluster testing/serve
+set(pages scenarios checks database output-files development/simulation-testing
+  testing/assertions testing/real-cluster testing/serve
   training/console training/grading training/tutorial-terminal training/writing-labs
   model/hardware model/migration-failures model/rolling-upgrade model/spaces-direct model/storage-migration
   model/updating model/virtual-disks planning/recipes planning/studies)
 if(CSV_LIBRARY)
-  list(APPEND pages planning/calibrate planning/tutorial planning/what-if)
+  list(APPEND pages planning/calibrate planning/tutorial planning/what-if fidelity/planning)
 endif()
 list(TRANSFORM pages REPLACE ".+" "docs/\\0.md")
 list(APPEND pages README.md)
@@ -53,6 +53,8 @@ if(TARGET clusapi-win32 AND NOT CMAKE_C_FLAGS MATCHES "sanitize|coverage") # oth
   set_tests_properties(manual_c_tutorial PROPERTIES LABELS "optimised" TIMEOUT 300)
 endif()
 
+add_test(NAME evidence_page COMMAND ${with_python} ${PROJECT_BINARY_DIR}/evidence_page python3 ${PROJECT_SOURCE_DIR}/tools/evidence_page.py --check)
+set_tests_properties(evidence_page PROPERTIES LABELS "optimised" SKIP_RETURN_CODE 77)
 add_test(NAME generated_pages COMMAND sh ${CMAKE_CURRENT_LIST_DIR}/generated_pages.sh $<TARGET_FILE:wsfcsim> ${PROJECT_SOURCE_DIR})
 add_test(NAME fault_matrix COMMAND ${PROJECT_SOURCE_DIR}/tools/fault_matrix $<TARGET_FILE:wsfcsim>)
 set_tests_properties(fault_matrix generated_pages PROPERTIES LABELS "optimised")

@@ -6,7 +6,7 @@ set -u
 cd "$1" || exit 2
 # Kept files of releases name the pages of their time.
 search() {
-  grep -rI --exclude-dir='release*' --exclude-dir=node_modules --exclude=changelog "$@" \
+  grep -rI --exclude-dir='release*' --exclude-dir=node_modules "$@" \
     clients model packaging scenarios sim studies tests tools .github
 }
 for page in $(search -ohE --exclude='*.csv' '\bdocs/[a-z0-9/._-]+\.md' | sort -u); do

@@ -1,4 +1,4 @@
-# A VM that hangs (docs/scenarios.md), as scripts and typed lines meet it.
+# A VM that hangs (docs/fidelity/vms.md), as scripts and typed lines meet it.
 BeforeAll {
     $script:scenario = Join-Path $PSScriptRoot cluster.scn
 

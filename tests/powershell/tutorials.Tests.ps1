@@ -1,7 +1,7 @@
 Describe 'The manual' {
     It 'has a page <_> that works as it is written' -ForEach @(
         'testing/tutorial.md', 'testing/powershell.md', 'testing/powershell-hosts.md', 'testing/rehearsal.md', 'testing/sandbox.md', 'gaps.md',
-        'planning/design.md'
+        'stand-ins.md', 'planning/design.md'
     ) {
         $root = "$PSScriptRoot/../.."
         $programs = "$(Split-Path $env:WSFCSIM_LIBRARY):$(Split-Path $env:WSFCSIM_TEST_PWSH)"

@@ -18,6 +18,17 @@ shell() { lines=$1 && shift && printf '%s\n' "$lines" | wsfcsim "$@"; }
 # --- The README's examples print what it shows. ---
 expect 0 ' 0 failed$' sh "$root/tests/manual/examples.sh" "$build" "$root" "$work/readme" "$root/README.md"
 
+# --- The figures of the README's table are true. ---
+readme_has() { expect 0 '' grep -F "| $1" "$root/README.md"; }
+sum_of() { sed -n "s/$1/\\1/p" "$root/docs/generated/$2" | awk '{ sum += $1 } END { print sum }'; }
+expect 0 '^ *0 modelled codes lack a scenario' wsfcsim conformance
+readme_has "$(sed -n 's/ of them are modelled.$//p' out) of $(sed -n 's/ control codes have a number.$//p' out) control codes, each with a test"
+working=$(sum_of '^\([0-9]*\) functions work;.*' clusapi-functions.md)
+missing=$(sum_of '.* functions work; \([0-9]*\) return.*' clusapi-functions.md)
+readme_has "$working of $((working + missing)) ClusAPI functions, and $(sum_of '^\([0-9]*\) work, .*' powershell-cmdlets.md) cmdlets"
+expect 0 ' 0 differ' wsfcsim verify
+readme_has "$(sed -n 's/ checks on LAB.*//p' out) checks that compare"
+
 # --- The result is in SQLite, which --durable protects against a power loss. ---
 expect 0 '' wsfcsim run "$move_vm" --db kept.db --durable
 expect 0 '' shell 'check group SQL01 OwnerNode NODE2' shell --db kept.db
@@ -44,7 +55,7 @@ has 'HV1 was restarted, and the cluster lost quorum'
 has '^stays-off +(note|FINDING) +HV1 does not come back'
 
 # --- The course has as many labs as the README says, and they are graded. ---
-expect 0 "^0 of $(sed -n 's/.*\[\([0-9]*\) graded labs.*/\1/p' "$root/README.md") labs solved" wsfcsim lab list
+expect 0 "^0 of $(sed -n 's/.* \([0-9]*\) graded labs.*/\1/p' "$root/README.md") labs solved" wsfcsim lab list
 solution=$(shell solution lab start 1 | sed "1,/^'hint' prints/d; /^\$/,\$d")
 expect 0 '^not met: ' shell "$(printf '%s\n' grade 'submit early.txt' "$solution" 'submit late.txt')" lab start 1
 expect 1 '^2 submissions: 1 solved, 1 not solved' wsfcsim lab grade early.txt late.txt

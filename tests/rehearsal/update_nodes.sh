@@ -1,5 +1,5 @@
 #!/bin/sh
-# Rehearses Update-Nodes.ps1, which docs/install.md offers, with its scheduled tasks.
+# Rehearses Update-Nodes.ps1, which docs/install-windows.md offers, with its scheduled tasks.
 # Usage: update_nodes.sh BUILD ROOT POWERSHELL
 set -u
 root=$2

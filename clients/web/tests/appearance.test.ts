@@ -107,7 +107,7 @@ void test('tables scroll sideways, and panels can be closed and enlarged with th
     const before = await titles();
     await keyboard.press('Alt+m');
     await lab.panel('Nodes').waitFor({ state: 'detached' });
-    assert.deepEqual(await titles(), ['Sandbox', 'Console']);
+    assert.deepEqual(await titles(), ['Practice cluster', 'Console']);
     await assertTidy(lab.page);
     await keyboard.press('Alt+w');
     await lab.button('Show Console').and(lab.page.locator(':focus')).waitFor();

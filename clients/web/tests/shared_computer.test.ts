@@ -34,7 +34,7 @@ void test('a new trainee saves all work of the last one, under that name, before
     await lab.page.goto('about:blank');
 
     await lab.page.goto(`${home}week1.html`);
-    await lab.page.getByText('This browser has work in 2 labs and 1 sandbox.').waitFor();
+    await lab.page.getByText('This browser has work in 2 labs and 1 practice cluster.').waitFor();
     for (let times = 0; times < 3; times++) await lab.page.keyboard.press('Escape');
     await examine(lab, 'who-is-there');
     assert.equal(await lab.page.locator('.panels').count(), 0);

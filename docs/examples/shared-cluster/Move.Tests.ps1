@@ -37,7 +37,7 @@ Describe 'move_vm' {
     }
 
     It 'fails and does not retry if the destination crashes' {
-        $null = Invoke-Server /api/command 'fault host NODE2 crash when SQL01 enters data transfer after 1s'
+        $null = Invoke-Server /api/command 'fault host NODE2 crash when SQL01 enters copying memory after 1s'
         $null = move_vm SQL01 NODE2 2>&1
         $LASTEXITCODE | Should -Be 1
         $null = Invoke-Server /api/command 'await settled within 1h'

@@ -55,7 +55,7 @@ class MoveTest(unittest.TestCase):
         self.assertEqual(self.command("Get-ClusterGroup SQL01")[0]["OwnerNode"], "NODE2")
 
     def test_fails_and_does_not_retry_if_the_destination_crashes(self):
-        self.command("fault host NODE2 crash when SQL01 enters data transfer after 1s")
+        self.command("fault host NODE2 crash when SQL01 enters copying memory after 1s")
         self.assertEqual(self.move().returncode, 1)
         self.command("await settled within 1h")
         self.assertEqual(self.command("Get-ClusterGroup SQL01")[0]["OwnerNode"], "NODE1")

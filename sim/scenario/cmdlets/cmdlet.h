@@ -90,7 +90,7 @@ bool cmdlet_takes_objects(const char *cmdlet, enum control_object object);
 const struct cmdlet_parameter *cmdlet_argument(const struct cmdlet *cmdlet, const char *name);
 
 /* Whether the line has -AsInPowerShell.  The console and the modules add it where they need more
- * than a scenario gets ("Differences from scenarios" in docs/testing/powershell.md). */
+ * than a scenario gets ("Differences from scenarios" in docs/fidelity/scenarios.md). */
 static inline bool cmdlet_is_as_in_powershell(const struct cmdlet *cmdlet) {
   return cmdlet_argument(cmdlet, "AsInPowerShell") != NULL;
 }

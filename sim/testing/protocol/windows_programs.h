@@ -1,7 +1,8 @@
 #ifndef SIM_TESTING_PROTOCOL_WINDOWS_PROGRAMS_H
 #define SIM_TESTING_PROTOCOL_WINDOWS_PROGRAMS_H
 /* Which programs a client must not start in WSL, where those of Windows are real and have the
- * user's rights. wsfcsim and the PowerShell modules both ask here (docs/testing/wsl.md). */
+ * user's rights. wsfcsim and the PowerShell modules both ask here
+ * (docs/fidelity/sandbox-limits.md). */
 #include <stdbool.h>
 
 /* wsfcsim sets this variable for its clients, to one of the two values. Without it, no program is

@@ -1,6 +1,6 @@
 #ifndef SIM_TESTING_WINRM_WINRM_LISTENER_H
 #define SIM_TESTING_WINRM_WINRM_LISTENER_H
-/* The ports on which hosts answer WinRM (docs/testing/winrm.md). */
+/* The ports on which hosts answer WinRM (docs/testing/remote.md). */
 #include "sim/testing/winrm/winrm_process.h"
 #include "sim/testing/winrm/winrm_secrets.h"
 

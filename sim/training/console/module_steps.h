@@ -1,7 +1,7 @@
 #ifndef SIM_TRAINING_CONSOLE_MODULE_STEPS_H
 #define SIM_TRAINING_CONSOLE_MODULE_STEPS_H
 /* What our PowerShell modules do beyond the cmdlet of the scenario language, as further lines
- * ("Differences from scenarios" in docs/testing/powershell.md). */
+ * ("Differences from scenarios" in docs/fidelity/scenarios.md). */
 #include "sim/training/console/cmdlet_call.h"
 
 /* The steps of any cmdlet.  They end with NULL. */

@@ -1,6 +1,6 @@
 #ifndef SIM_TRAINING_LABS_COURSE_SUBMISSION_H
 #define SIM_TRAINING_LABS_COURSE_SUBMISSION_H
-/* One file with a trainee's submissions for several labs (docs/training/grading.md). Each lab is
+/* One file with a trainee's submissions for several labs (docs/formats.md). Each lab is
  * read by itself, so damage to one does not cost the others.
  * clients/web/source/state/course_file.ts writes the same format. */
 #include "sim/training/labs/submission.h"

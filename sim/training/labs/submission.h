@@ -1,6 +1,6 @@
 #ifndef SIM_TRAINING_LABS_SUBMISSION_H
 #define SIM_TRAINING_LABS_SUBMISSION_H
-/* The file that a trainee hands in: commands with their simulated times (docs/training/grading.md).
+/* The file that a trainee hands in: commands with their simulated times (docs/formats.md).
  * A trainee can edit it, so only its replay decides the grade (lab_replay.h). */
 #include "sim/training/labs/lab_attempt.h"
 

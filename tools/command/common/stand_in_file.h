@@ -1,6 +1,7 @@
 #ifndef TOOLS_COMMAND_COMMON_STAND_IN_FILE_H
 #define TOOLS_COMMAND_COMMON_STAND_IN_FILE_H
-/* The user's file of stand-ins (docs/gaps.md). On failure these print an error and return false. */
+/* The user's file of stand-ins (docs/stand-ins.md). On failure these print an error and return
+ * false. */
 #include "sim/scenario/gap_summary.h"
 #include "sim/text/file_identity.h"
 

@@ -260,7 +260,8 @@ int lab_page(const struct lab_options *options) {
   if (ok) /* the page itself may go to standard output */
     print_format(stderr, "Wrote %s: %zu %s and %zu %s, %zu kB. Open it in a browser.\n",
                  options->out, sources.lab_count, sources.lab_count == 1 ? "lab" : "labs",
-                 sources.scenario_count, sources.scenario_count == 1 ? "sandbox" : "sandboxes",
+                 sources.scenario_count,
+                 sources.scenario_count == 1 ? "practice cluster" : "practice clusters",
                  (html.used + 999) / 1000);
   text_free(&html);
   text_free(&exam);

@@ -1,4 +1,4 @@
-// The answers that a user supplies for what is not modelled (docs/gaps.md). Each runspace has its own.
+// The answers that a user supplies for what is not modelled (docs/stand-ins.md). Each runspace has its own.
 #nullable enable
 using System;
 using System.Collections;

@@ -126,7 +126,7 @@ export function Course(): JSX.Element {
           <Module key={name} title={name} sources={labs.value.filter((lab) => moduleOf(lab) === name)} />
         ))}
         <Module
-          title="Sandboxes"
+          title="Practice clusters"
           sources={contents.value.sources.filter((source) => source.kind === 'scenario')}
         />
         <OtherWork />

@@ -145,15 +145,12 @@ function LastName({ last, next }: { last: Signal<string>; next: string }): JSX.E
   );
 }
 
-/** Such as "3 labs and 1 sandbox". */
+/** Such as "3 labs and 1 practice cluster". */
 function amountOf(work: Work[]): string {
   const count = (kind: string): number =>
     new Set(work.flatMap((one) => (one.kind === kind ? one.name : []))).size;
-  const [labs, sandboxes] = [count('lab'), count('scenario')];
-  return [
-    labs > 0 && countText(labs, 'lab'),
-    sandboxes > 0 && `${sandboxes} sandbox${sandboxes > 1 ? 'es' : ''}`,
-  ]
+  const [labs, clusters] = [count('lab'), count('scenario')];
+  return [labs > 0 && countText(labs, 'lab'), clusters > 0 && countText(clusters, 'practice cluster')]
     .filter(Boolean)
     .join(' and ');
 }

@@ -64,7 +64,7 @@ function OtherVersion({ work }: { work: OtherWork }): JSX.Element {
   };
   return (
     <Notice
-      text={`This browser has your work in another version of this ${work.kind === 'lab' ? 'lab' : 'sandbox'}. It cannot be continued in this version. The course lists it under "Other work".`}
+      text={`This browser has your work in another version of this ${work.kind === 'lab' ? 'lab' : 'practice cluster'}. It cannot be continued in this version. The course lists it under "Other work".`}
       onClose={close}
     >
       {source && <button onClick={() => void open(source)}>Continue in the earlier version</button>}

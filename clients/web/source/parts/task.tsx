@@ -281,7 +281,7 @@ function MigrationIdeas(): JSX.Element {
 function Sandbox({ hasPool }: { hasPool: boolean }): JSX.Element {
   const { server } = contents.value;
   return (
-    <Panel id="task" title={server ? 'Server' : 'Sandbox'}>
+    <Panel id="task" title={server ? 'Server' : 'Practice cluster'}>
       <Scroller label="Guide">
         <h3>{server ? 'Shared cluster' : opened.value?.title}</h3>
         <p>

@@ -114,7 +114,7 @@ export async function traineeFile(
   const { text, leftOut } = await courseFile(trainee, labs.map(attemptOf), submissionOf);
   const rest = [...leftOut.map(({ attempt }) => attempt), ...other.map(attemptOf)];
   return {
-    name: text === '' ? `sandboxes-${trainee}.txt` : courseFileName(trainee),
+    name: text === '' ? `practice-${trainee}.txt` : courseFileName(trainee),
     text: [text, ...rest.map((attempt) => plainText(attempt.lab, attempt.work))].filter(Boolean).join('\n'),
     holds: new Set(work.map(identityOf)),
   };
