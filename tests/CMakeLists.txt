@@ -225,7 +225,7 @@ endforeach()
 add_library(headers_alone OBJECT ${header_units})
 set_target_properties(headers_alone PROPERTIES CXX_STANDARD 17 CXX_EXTENSIONS OFF)
 target_include_directories(headers_alone PRIVATE ${SQLITE3_INCLUDE_DIRS})
-if(WSFCSIM_UNITS) # the preset dev compiles everything alone
+if(NOT has_sanitizers) # the preset dev checks them
   set_target_properties(headers_alone PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()
 
@@ -348,15 +348,26 @@ if(APPLE)
     PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()
 
+# A test of more than two processor seconds is slow.  The exceptions are the unit tests and scenarios, and the end-to-end
+# tests promises (all three uses), library (C programs) and backend (the Win32 backend).
 set(slow_tests
   # They compile programs, or are linters.
-  install symbols replaced_functions wide_refusals manual_c_tutorial manual_migration_csharp format lint
+  install symbols replaced_functions wide_refusals manual_c_tutorial manual_migration_csharp format lint style
   # They have many cases.
   safe_runs conformance_kit restore_files shared_cluster random_colleague small_world_test random_sessions generator_test write_back_test formats
   fault_matrix allocation_sweep storage_sweep refusal_sweep commit_sweep migration_outcome every_subcommand known_calls
   generated_fault_studies several_objects agent_shapes planner_routes shown_databases conversion
   least_hosts designed_clusters drain_orders many_objects separate_worlds gaps_of_programs reasons_of_programs downtime_histories
   sandbox_keeping sandbox_ways_in sandbox_databases sandbox_random_changes sandbox_interruptions released_marks
+  # They start the program many times.
+  assertions capture class_files clocks command_line database_cautions designs differences_of_commands downtime_cases
+  earlier_labs every_interface failed_trials false_on_real_cluster generated_calibration history_cases input_limits
+  inventory_conflicts kill_and_continue lab_command lab_page labs_by_mouse list_rules manual_examples manual_migration_python
+  manual_migration_reasons messages one_grader open_doubts options other_clusters other_release output_files outputs_rehearsals
+  patch_window random_calls rehearse rehearse_movers remote_commands resource_dlls row_orders same_grade sandbox_crowded_folder
+  serve serve_http shell specification stated_values story typed_scenarios unbounded_inputs whatif whatif_cases whatif_causes
+  whatif_conversion whatif_fault_matrix whatif_guesses whatif_moves whatif_questions whatif_refuted whatif_safety
+  whatif_sensitivity whatif_storage whatif_tables winrm
   # It asks a server what the test specification asks the library.
   specification_served
   # It waits in real time.
@@ -374,7 +385,7 @@ function(add_to_tests property value)
     endif()
   endforeach()
 endfunction()
-add_to_tests(LABELS slow ${slow_tests} ${tests_of_older_releases})
+add_to_tests(LABELS slow ${slow_tests} ${tests_of_releases})
 add_to_tests(LABELS static-libraries install symbols manual_c_tutorial)
 add_to_tests(LABELS linux explore_test subset_test allocation_sweep
   windows_program_c windows_program_cpp windows_numbers dll_utilities wsman_request_fuzz_replay) # macOS does not have these

@@ -33,6 +33,7 @@ CLUSCTL_RESOURCE_VM_START_MIGRATION
 [VmState 2 Enabled, MigrationState 1 Setup]
 END
 { echo ... && sed -n '/> control /,$p' out; } | diff readme - || fail 'the README differs from the output'
+cp out unpaced
 at_most 30
 fits
 sed -n 's/^\$ \(sqlite3 \)/\1/p' "$root/README.md" | sh >queried
@@ -97,7 +98,7 @@ tells 0 "$live" --db lab.db --continue <<'END'
 END
 ! grep -q 'succeeded' out || fail 'the events of the database were told again'
 expect 0 '' "$wsfcsim" run "$live" --explain --pace 100x
-diff readme out || fail 'the pace changes the explanation'
+diff unpaced out || fail 'the pace changes the explanation'
 expect 0 '' "$wsfcsim" run "$live"
 digest=$(sed 's/.* digest //' out)
 expect 0 "digest $digest" "$wsfcsim" run "$live" --db lab.db --continue

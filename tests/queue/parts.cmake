@@ -7,8 +7,9 @@ set(powershell ${root}/build/powershell)
 # --- builds that several parts need ---
 build_part(release quick release-tests programs PORTABLE COST 900)
 build_part(installed-libraries full release-tests all PACKAGES test NEEDS build/release COST 100)
-build_part(dev full dev all PACKAGES test COST 300)
+build_part(dev full dev programs PACKAGES test COST 300)
 build_part(dev-programs full dev program_tests PACKAGES test NEEDS build/dev COST 50)
+build_part(dev-libraries release dev all PACKAGES test NEEDS build/dev-programs COST 100)
 build_part(profiled full profiled all COST 800)
 build_part(fuzz release fuzz fuzz_targets COST 200)
 build_part(tsan release tsan programs COST 100)
@@ -52,7 +53,11 @@ block()
       if(test MATCHES "^(${sanitized})$")
         set(lowest full)
       endif()
-      test_part(asan/${test} ${test} ${lowest} PACKAGES test NEEDS build/dev-programs)
+      set(build build/dev-programs)
+      if("static-libraries" IN_LIST ${test}_LABELS)
+        set(build build/dev-libraries)
+      endif()
+      test_part(asan/${test} ${test} ${lowest} PACKAGES test NEEDS ${build})
     endif()
   endforeach()
   # These install the web pages if they are there, so they must not see them half built.
@@ -61,9 +66,12 @@ endblock()
 
 # --- PowerShell.  Each process costs seconds, so a part has many files. ---
 # The files that tools/test leaves to --full.
-string(JOIN | slow_names agreement assertions cim_keys collector collector_problems confirmations console course cut_links
-  empty_arguments empty_members help jobs missing_objects module_start one_answer parity real_cluster_job rehears[a-z_]* replaceable_modules
-  stand_ins_in_suites stopwatch tutorials used_arguments windows_update)
+string(JOIN | slow_names
+  absent_features agreement assertions causes cim cim_keys cmdlets collector collector_problems confirmations console
+  console_language course cut_links default_folder disk_files empty_arguments empty_members gaps guarantees help hosts
+  hosts_and_volumes jobs members missing_objects module_start modules nodes one_answer parity parser_mutations real_cluster_job
+  recordings rehears[a-z_]* remoting replaceable_modules stand_ins stand_ins_in_suites stopwatch tutorials update_agent
+  used_arguments windows_hosts windows_update)
 file(GLOB pester_files ${root}/tests/powershell/*.Tests.ps1)
 set(slice 0)
 foreach(file IN LISTS pester_files)
@@ -76,7 +84,7 @@ foreach(file IN LISTS pester_files)
 endforeach()
 set(pester sh tests/powershell/powershell.sh ${root} ${quick}/libclusapi.so.0 ${powershell})
 set(for_pester PACKAGES test NEEDS build/release build/powershell)
-part(pester/light quick COST 500 ${for_pester} RUN ${pester} ${light_files})
+part(pester/light quick COST 100 ${for_pester} RUN ${pester} ${light_files})
 foreach(slice RANGE 1 3)
   part(pester/${slice} full COST 400 ${for_pester} RUN ${pester} ${slow_files_${slice}})
 endforeach()

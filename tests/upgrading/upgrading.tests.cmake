@@ -22,7 +22,7 @@ set_tests_properties(abbreviations PROPERTIES LABELS "quick")
 only_for(unit abbreviations)
 
 # The releases whose folders in tests/vectors have all kinds of data.
-set(tests_of_last_release labs_release_0_2_0 files_release_0_2_0)
+set(tests_of_releases labs_release_0_2_0 files_release_0_2_0) # they get the label "slow"
 set(later_releases 0.3.0 0.4.0 0.5.0 0.6.0 0.7.0 0.8.0 0.9.0 0.10.0 0.11.0 0.12.0)
 while(later_releases)
   list(POP_FRONT later_releases release)
@@ -33,8 +33,7 @@ while(later_releases)
   add_test(NAME databases_${suffix} COMMAND sh ${upgrading}/released_databases.sh
     ${PROJECT_BINARY_DIR} ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/databases_${suffix} ${release})
   set_tests_properties(databases_${suffix} PROPERTIES LABELS "program" TIMEOUT 900)
-  list(APPEND tests_of_older_releases ${tests_of_last_release}) # they get the label "slow"
-  set(tests_of_last_release browser_work_${suffix} databases_${suffix} labs_release_${suffix}_0 files_release_${suffix}_0)
+  list(APPEND tests_of_releases browser_work_${suffix} databases_${suffix} labs_release_${suffix}_0 files_release_${suffix}_0)
 endwhile()
 
 foreach(name conversion pools_of_nodes shown_databases written_scenarios)
