@@ -36,7 +36,7 @@ Describe 'wsfcsim rehearse' {
         $shown | Should -BeLike '*FINDING*'
         $output = Invoke-OnBuiltIn --strict '--' pwsh -NoProfile -File $folder/Restart.ps1
         $output | Should -Not -BeLike '*not modelled*'
-        $output | Should -BeLike "*$($shown -replace '\n', '*')*"
+        $output | Should -BeLike "*$($shown -replace '\n(\.\.\.\n)?', '*')*"
     }
 
     It 'gives the modules to every pwsh before its first line' {

@@ -183,8 +183,12 @@ static void hear_refusal(struct rehearsal_judge *judge, const struct heard_step 
     rehearsal_vms_hear_failure(judge, subject);
   if (subject >= step->cluster->count[OBJECT_NODE])
     return;
-  if (step->event->kind == EVENT_RESUME_NODE)
+  if (step->event->kind == EVENT_RESUME_NODE) {
     judge->resume_tried |= node_set_of(subject);
+    judge->has_done[ACT_RESUME] = true;
+  }
+  if (step->event->kind == EVENT_DRAIN_NODE)
+    judge->has_done[ACT_DRAIN] = true;
   if (step->event->kind == EVENT_DRAIN_NODE && !node_set_has(judge->failed_drains, subject)) {
     setback = &judge->nodes[subject].drain;
     judge->nodes[subject].is_drain_past = false;
