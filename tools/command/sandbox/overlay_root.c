@@ -42,8 +42,8 @@ static bool unshare_as_user(void) {
 
 bool overlay_root_unshare(const char *subcommand) {
   char reason[128];
-  /* It stays open. In a container's first process the old mounts would otherwise end, and
-   * /proc/self/exe would lose its path. */
+  /* Keep the old mount namespace open. Otherwise, in a container's first process, its mounts would
+   * end, and /proc/self/exe would lose its path. */
   (void)open("/proc/self/ns/mnt", O_RDONLY | O_CLOEXEC);
   if ((unshare(CLONE_NEWNS) == 0 || unshare_as_user()) &&
       mount(NULL, "/", NULL, MS_REC | MS_SLAVE, NULL) == 0)
@@ -186,15 +186,16 @@ static bool is_crowded(DIR *folder) {
 /* In a folder that cannot be listed, the ways to the wanted folders are all that is known. */
 /* NOLINTNEXTLINE(misc-no-recursion): the depth of the mount points bounds it */
 static bool rebuild_folder(struct overlay_root *root, const char *path) {
-  char other[INNER_PATH_SIZE];
+  char inner[INNER_PATH_SIZE];
   bool ok = true;
   (void)imitate_folder(root, path);
-  DIR *folder = opendir(access(path, R_OK) == 0 ? path : below_root(root, path, other));
+  DIR *folder = opendir(access(path, R_OK) == 0 ? path : below_root(root, path, inner));
   if (folder == NULL)
     return true;
   if (is_crowded(folder))
     crowded_folders_add(root->crowded, path);
   for (const struct dirent *entry = NULL; ok && (entry = readdir(folder)) != NULL;) {
+    char other[FILE_PATH_SIZE + sizeof entry->d_name];
     snprintf(other, sizeof other, "%s/%s", path[1] != '\0' ? path : "", entry->d_name);
     if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0 &&
         !crowded_folders_hide(root->crowded, other))

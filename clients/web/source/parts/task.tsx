@@ -248,7 +248,7 @@ function Ideas({ hasPool }: { hasPool: boolean }): JSX.Element {
       <li>Right-click a VM and live-migrate it. A panel draws its passes and its blackout.</li>
       <li>Right-click a node, pause it and drain its roles.</li>
       <li>Select a node and cut its power under Faults. The events say why the cluster acts.</li>
-      <li>Quorum says which failure would stop the cluster. Cause it, and undo it.</li>
+      <li>Cut the power of one node after another, and watch the votes under Quorum. Then undo it.</li>
       {hasPool && (
         <>
           <li>Drain a node and resume it. Watch the repair, and try to drain a second node meanwhile.</li>
