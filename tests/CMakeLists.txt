@@ -357,6 +357,7 @@ set(slow_tests
   safe_runs conformance_kit restore_files shared_cluster random_colleague small_world_test random_sessions generator_test write_back_test formats
   fault_matrix allocation_sweep storage_sweep refusal_sweep commit_sweep migration_outcome every_subcommand known_calls
   generated_fault_studies several_objects agent_shapes planner_routes shown_databases conversion
+  course_test planned_restart_test
   least_hosts designed_clusters drain_orders many_objects separate_worlds gaps_of_programs reasons_of_programs downtime_histories
   sandbox_keeping sandbox_ways_in sandbox_databases sandbox_random_changes sandbox_interruptions released_marks
   # They start the program many times.

@@ -67,11 +67,11 @@ endblock()
 # --- PowerShell.  Each process costs seconds, so a part has many files. ---
 # The files that tools/test leaves to --full.
 string(JOIN | slow_names
-  absent_features agreement assertions causes cim cim_keys cmdlets collector collector_problems confirmations console
-  console_language course cut_links default_folder disk_files empty_arguments empty_members gaps guarantees help hosts
-  hosts_and_volumes jobs members missing_objects module_start modules nodes one_answer parity parser_mutations real_cluster_job
-  recordings rehears[a-z_]* remoting replaceable_modules stand_ins stand_ins_in_suites stopwatch tutorials update_agent
-  used_arguments windows_hosts windows_update)
+  absent_features agreement assertions campus causes cim[a-z_]* cmdlets collector collector_problems confirmations console
+  console_language course cut_links default_folder differences disk_files empty_arguments empty_members gaps guarantees help
+  hosts hosts_and_volumes jobs members missing_objects module_start modules nodes one_answer parity parser_mutations
+  real_cluster_job recordings rehears[a-z_]* remoting replaceable_modules stand_ins stand_ins_in_suites stopwatch tutorials
+  update_agent used_arguments windows_hosts windows_update)
 file(GLOB pester_files ${root}/tests/powershell/*.Tests.ps1)
 set(slice 0)
 foreach(file IN LISTS pester_files)

@@ -3,7 +3,7 @@
 
 report_beginning() {
   case ${only:+only}$list:$level in
-  :quick) duration='about 7 minutes' ;;
+  :quick) duration='about 4 minutes' ;;
   :full) duration='about 50 minutes' ;;
   :release) duration='several hours' ;;
   *) return 0 ;;
