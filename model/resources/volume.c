@@ -42,7 +42,7 @@ const char *volume_mount_point(const struct cluster *cluster, const struct volum
   return room;
 }
 
-static const char storage[] = "C:\\ClusterStorage\\";
+enum { STORAGE_PREFIX_LENGTH = sizeof "C:\\ClusterStorage\\" - 1 };
 
 /* Whether the path begins with where the volume is mounted, or with its GUID. */
 static bool leads_to(const struct cluster *cluster, const struct volume *volume, const char *path) {
@@ -57,7 +57,7 @@ static bool leads_to(const struct cluster *cluster, const struct volume *volume,
   room[length - 1] = '\0';
   if (shared_volume_exists(cluster, volume->resource))
     return volume_shared_folder(path, &name) != 0 &&
-           volume_path_part(path + name, room + sizeof storage - 1) != 0;
+           volume_path_part(path + name, room + STORAGE_PREFIX_LENGTH) != 0;
   return volume_path_part(path + (prefix == 0 ? 0 : prefix + 1), room) != 0;
 }
 
@@ -95,7 +95,7 @@ static bool may_lead_to(const struct cluster *cluster, uint32_t resource, const 
     return clue->folder == NULL; /* no disk has the letter C */
   if (clue->folder == NULL)
     return false;
-  const char *first = shared_volume_path(cluster, resource, 0, room) + sizeof storage - 1;
+  const char *first = shared_volume_path(cluster, resource, 0, room) + STORAGE_PREFIX_LENGTH;
   return volume_path_part(clue->folder, first) != 0 ||
          may_be_later_volume(cluster, resource, clue->number);
 }
