@@ -272,6 +272,7 @@ bool failure_policy_restart(struct cluster *cluster, const struct event *event,
   }
   /* Its node was removed from its possible owners while it was Failed (PLC-004). */
   end_restarts(cluster, event->subject, effects);
+  shared_volume_look_if_given_up(cluster, event->subject, effects);
   if (!has_retry_left(cluster, resource)) /* its dependents must stop waiting for it */
     group_work_wake(cluster, resource->group, effects);
   return true;

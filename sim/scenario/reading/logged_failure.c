@@ -172,9 +172,14 @@ const char *logged_failure_to_start(const struct scenario *scenario, const char 
   uint32_t group = find_object(scenario, OBJECT_GROUP, role);
   if (group == CLUSTER_NONE || !has_not_started(world_cluster(scenario->world), group))
     return "";
-  if (!find_failure_of_role(&search, group))
-    return logged_end_of_side(scenario, since, text);
-  return text_of(&search, text);
+  if (find_failure_of_role(&search, group))
+    return text_of(&search, text);
+  const char *end_of_side = logged_end_of_side(scenario, since, text);
+  if (end_of_side[0] != '\0' ||
+      cluster_group(world_cluster(scenario->world), group)->state != GROUP_FAILED)
+    return end_of_side;
+  /* Its node never tried the start, so the role's earlier failure still holds. */
+  return logged_failure_of_role(scenario, role, 0, text);
 }
 
 static bool is_move_of_role(const struct cluster *cluster, const struct logged *entry,
