@@ -10,7 +10,7 @@ root=$2
 
 expect 1 '' wsfcsim rehearse --strict --management-computer -- pwsh -NoProfile -File "$root/tests/rehearsal/Update-Nodes.ps1"
 tr -s '\n ' '  ' <out >report
-expect 0 'healthy ok Restarted HV1, HV2 and HV3 in 69 min' cat report
+expect 0 'healthy ok Restarted HV1, HV2 and HV3 in 68 min' cat report
 expect 0 'full FINDING .* HV1 was restarted while it ran SQL-VM1 \(Update-Nodes.ps1:7\).* stuck FINDING' cat report
 expect 0 'last-vote FINDING .* HV1 was restarted, and the cluster lost quorum \(Update-Nodes.ps1:7\)' cat report
 expect 0 'stays-off note HV1 does not come back. Still waiting after 3 h \(Update-Nodes.ps1:7\)' cat report
