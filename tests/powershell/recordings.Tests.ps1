@@ -5,6 +5,11 @@ BeforeAll {
     $accepted = Import-Csv $folder/accepted.csv
 
     function Format-Fact($fact) { "$($fact.Table) line $($fact.Line) ($($fact.Property)) $($fact.Verdict)" }
+
+    function Format-Score($area, $rows) {
+        $counts = 'agrees', 'differs', 'empty' | ForEach-Object { @($rows | Where-Object Verdict -eq $_).Count }
+        "| $area | $(@($rows).Count) | $($counts -join ' | ') |"
+    }
 }
 
 Describe 'The recordings of real clusters' {
@@ -25,7 +30,9 @@ Describe 'The recordings of real clusters' {
         $accepted | Where-Object { -not $_.reason } | Should -BeNullOrEmpty
     }
 
-    It 'are all counted in the manual' {
-        Get-Content -Raw "$PSScriptRoot/../../docs/generated/evidence.md" | Should -Match "\| all \| $($facts.Count) \|"
+    It 'have the score that the manual gives' {
+        $page = Get-Content "$PSScriptRoot/../../docs/generated/evidence.md"
+        $score = @($facts | Group-Object Area | ForEach-Object { Format-Score $_.Name $_.Group }) + (Format-Score all $facts)
+        $score | Where-Object { $_ -cnotin $page } | Should -BeNullOrEmpty -Because 'the table in docs/generated/evidence.md must have these rows'
     }
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Tries the statements of MS-CMRP in a table, each on a new cluster.  README.md describes the rows."""
 import argparse
+import collections
 import contextlib
 import dataclasses
 import json
@@ -131,12 +132,25 @@ def judge_in_new_process(row: Row, environment: dict[str, str]) -> tuple[str, st
     return outcome or ("ended its process", f"wait status {status}")
 
 
+def counts_as_table(rows: list[Row]) -> str:
+    """The table of docs/generated/evidence.md."""
+    def counts(subject: str, these: list[Row]) -> str:
+        verdicts = collections.Counter(row.verdict for row in these)
+        agree = verdicts[AGREES] + verdicts[AGREES_WITH_GAP]
+        return f"| {subject} | {len(these)} | {agree} | {verdicts[GAP]} | {verdicts[DIFFERS]} |\n"
+
+    subjects = dict.fromkeys(row.subject for row in rows)
+    lines = [counts(subject, [row for row in rows if row.subject == subject]) for subject in subjects]
+    return "".join(lines) + counts("all", rows)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("library", type=pathlib.Path, help="libclusapi.so")
     parser.add_argument("--table", type=pathlib.Path, default=HERE / "statements.txt")
     parser.add_argument("--only", default="", metavar="REGEX", help="only rows whose subject, section or condition matches")
     parser.add_argument("--server", metavar="WSFCSIM", help="take each cluster from a server that this program starts")
+    parser.add_argument("--counts", type=pathlib.Path, metavar="PAGE", help="check that this page has the table of counts")
     options = parser.parse_args()
     clear_environment()
     api.load(str(options.library.resolve()))
@@ -154,6 +168,9 @@ def main() -> int:
             print(f"{row.place}: {row.section}, {row.condition}: the table says '{written}', but it is '{verdict}'")
             print(f"  expected {row.expected}\n  got      {seen}", flush=True)
     print(f"{len(rows) - wrong} of {len(rows)} statements have the verdict of the table")
+    if options.counts and counts_as_table(rows) not in options.counts.read_text(encoding="utf-8"):
+        print(f"{options.counts} needs these rows:\n{counts_as_table(rows)}")
+        return 1
     return 1 if wrong else 0
 
 
